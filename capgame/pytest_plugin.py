@@ -36,6 +36,8 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from capgame.game.runs import ScoredRun
+
 if TYPE_CHECKING:
     from capgame.analyses.reruns.trials import PlayOutcome
     from capgame.api.fixture_types import RunFixture, StartFixture
@@ -591,7 +593,7 @@ class PlayItem(pytest.Item):
         if self._file.inside:
             return command_for_play(self.level, self.play.name)
         claims = [word for failed in outcome.failed for word in ("--expect", failed.expected)]
-        return f"{command_for_result(outcome.run.result, self.level)} {shell.join(claims)}"
+        return f"{command_for_result(ScoredRun(self.level, outcome.run.result))} {shell.join(claims)}"
 
 
 def _describe_instant(failed: ClaimFailed, outcome: PlayOutcome) -> str:

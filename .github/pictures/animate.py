@@ -20,6 +20,7 @@ from capgame.analyses.measuring import measure_play
 from capgame.analyses.reruns.steps import finish
 from capgame.analyses.what_if import WhatIf
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.runs import PlannedRun
 from capgame.levels.catalogue import find_level
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
@@ -116,8 +117,8 @@ async def draw_account(saves: Path) -> list[str]:
 async def draw_what_if(saves: Path) -> list[str]:
     """Film the what-if as the selection goes from a lost run to the earliest move, and back."""
     level = find_level("overbooked")
-    what_if = WhatIf(level, RunChoices("crdt", level.seed, (), ("28s freeze n3",)), ["crdt"])
-    measured = {choices: finish(measure_play(level, choices, "")) for choices in what_if.wanted()}
+    what_if = WhatIf(PlannedRun(level, RunChoices("crdt", level.seed, (), ("28s freeze n3",))), ["crdt"])
+    measured = {choices: finish(measure_play(PlannedRun(level, choices), "")) for choices in what_if.wanted()}
     async with playing(saves, size=SIZE, level=level, options=OPTIONS, skip_home=True) as player:
         film = Film(player)
         await player.app.push_screen(WhatIfScreen(what_if, measured, lambda *_: None))

@@ -16,6 +16,7 @@ from capgame.analyses.known_plays import best_known_play
 from capgame.analyses.plays import CLOSE_POINTS, Measurements, PlayPoint, timed_moves
 from capgame.analyses.what_if import Decision, DecisionKind, WhatIf
 from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.levels.forecast import forecast_at
 from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
@@ -49,15 +50,15 @@ class Mistake:
 
 
 def list_changes(
-    level: Level, own: RunChoices, offers: tuple[str, ...], product: str, known: tuple[PlayPoint, ...]
+    own: PlannedRun, offers: tuple[str, ...], product: str, known: tuple[PlayPoint, ...]
 ) -> tuple[Change, ...]:
     """Return the changes in the order in which to try them. Decisions take turns, so that a budget reaches them all."""
-    what_if = WhatIf(level, own, offers, product, {point.choices: point for point in known})
-    winners = [point.choices for point in known if point.stars and point.choices != own]
-    models = [*winners, best_known_play(level, own.seed, product, own.offer)]
+    what_if = WhatIf(own, offers, product, {point.choices: point for point in known})
+    winners = [point.choices for point in known if point.stars and point.choices != own.choices]
+    models = [*winners, best_known_play(own.loaded_level, own.choices.seed, product, own.choices.offer)]
 
     def is_foreseeable(change: Change) -> bool:
-        return change.is_suggested and follows_known_play(level, own, change.choices, models)
+        return change.is_suggested and follows_known_play(own, change.choices, models)
 
     suggested, others = [], []
     for row, decision in enumerate(what_if.decisions):
@@ -180,16 +181,16 @@ def changed_moves(own: RunChoices, other: RunChoices) -> tuple[Counter[Move], Co
     return theirs - ours, ours - theirs
 
 
-def follows_known_play(level: Level, own: RunChoices, other: RunChoices, known: Sequence[RunChoices]) -> bool:
+def follows_known_play(own: PlannedRun, other: RunChoices, known: Sequence[RunChoices]) -> bool:
     """Return whether a known play makes each added move, and none is brought forward past a page or a fault."""
-    night = night_before_placement(level, own.seed)
+    night = night_before_placement(own.loaded_level, own.choices.seed)
     news = [*page_times(night), *(fault.at for fault in night.faults if not is_known_at(night, fault, 0))]
     models = [move for play in known if play.offer == other.offer for move in timed_moves(play)]
 
     def follows(move: Move, model: Move) -> bool:
         return move.words == model.words and not any((move.at or 0) < at <= (model.at or 0) for at in news)
 
-    added, _ = changed_moves(own, other)
+    added, _ = changed_moves(own.choices, other)
     return bool(added) and all(any(follows(move, model) for model in models) for move in added)
 
 

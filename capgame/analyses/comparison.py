@@ -12,6 +12,7 @@ from capgame.analyses.measuring import PlayTable
 from capgame.analyses.plays import Measurements, PlayPoint, best_of, canonical_choices, ends_with_refund, timed_moves
 from capgame.analyses.space import Candidate, PlaySpace
 from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.levels.level import Level
 from capgame.levels.placement import PLACE
 from capgame.levels.reference_plays import (
@@ -64,7 +65,7 @@ async def measure_known_plays(
     plays = known_plays(level, own.seed, table.product, offers)
     plays += [play for play in winners if table.product or play.offer in offers]
     borrowers = _offers_without_design(level, offers, winners)
-    plays += _on_own_placement(level, own, borrowers)
+    plays += _on_own_placement(PlannedRun(level, own), borrowers)
     await table.measure([*extra, *plays], _only_refunding_plays(level, plays))
     known = list(plays)
     best = best_of(plays, table.points)
@@ -80,7 +81,8 @@ async def measure_known_plays(
     best = best_of([best.choices, prompt], table.points) or best
 
     crashed = {play.offer for play in plays if table.points[play] is None}
-    borrowed = list(_borrowed_plays(level, best.choices, [offer for offer in borrowers if offer not in crashed]))
+    working = [offer for offer in borrowers if offer not in crashed]
+    borrowed = list(_borrowed_plays(PlannedRun(level, best.choices), working))
     await table.measure(borrowed, _only_refunding_plays(level, [*plays, *borrowed]))
     known += [prompt, *borrowed]
     idle = list(_losing_offers_without_moves(known, table.points))
@@ -139,12 +141,12 @@ def _offers_without_design(level: Level, offers: Sequence[str], winners: Sequenc
     return [offer for offer in offers if all(play.offer != offer for play in winners)]
 
 
-def _on_own_placement(level: Level, own: RunChoices, offers: Sequence[str]) -> list[RunChoices]:
+def _on_own_placement(own: PlannedRun, offers: Sequence[str]) -> list[RunChoices]:
     """Return each offer with the player's placement and no moves; nothing if the level has no placement."""
-    if level.placement is None:
+    if own.loaded_level.placement is None:
         return []
-    placement = tuple((name, text) for name, text in own.knobs if name == PLACE)
-    return [canonical_choices(level, RunChoices(offer, own.seed, placement)) for offer in offers]
+    placement = tuple((name, text) for name, text in own.choices.knobs if name == PLACE)
+    return [canonical_choices(own.loaded_level, RunChoices(offer, own.choices.seed, placement)) for offer in offers]
 
 
 def _best_refunding_plays(plays: Sequence[RunChoices], measured: Measurements) -> Iterator[RunChoices]:
@@ -155,17 +157,18 @@ def _best_refunding_plays(plays: Sequence[RunChoices], measured: Measurements) -
             yield best.choices
 
 
-def _borrowed_plays(level: Level, play: RunChoices, offers: Sequence[str]) -> Iterator[RunChoices]:
+def _borrowed_plays(run: PlannedRun, offers: Sequence[str]) -> Iterator[RunChoices]:
     """Yield each other offer with the play's placement and the moves that it has, then also with its settings."""
-    space = PlaySpace(level, play.seed)
-    model = Candidate(play.offer, play.knobs, timed_moves(play))
+    choices = run.choices
+    space = PlaySpace(run.loaded_level, choices.seed)
+    model = Candidate(choices.offer, choices.knobs, timed_moves(choices))
     for offer in offers:
-        if offer == play.offer:
+        if offer == choices.offer:
             continue
         candidate = space.with_offer(model, offer)
-        borrowed = RunChoices(offer, play.seed, candidate.knobs, tuple(move.line for move in candidate.moves))
-        yield canonical_choices(level, borrowed)
+        borrowed = RunChoices(offer, choices.seed, candidate.knobs, tuple(move.line for move in candidate.moves))
+        yield canonical_choices(run.loaded_level, borrowed)
         settable = space.planned_values(candidate)
-        knobs = tuple((name, value) for name, value in play.knobs if name in settable)
+        knobs = tuple((name, value) for name, value in choices.knobs if name in settable)
         if knobs and space.is_legal(Candidate(offer, knobs, candidate.moves)):
-            yield canonical_choices(level, replace(borrowed, knobs=knobs))
+            yield canonical_choices(run.loaded_level, replace(borrowed, knobs=knobs))

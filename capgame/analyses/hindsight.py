@@ -20,6 +20,7 @@ from capgame.analyses.reruns.rerun import Rerun
 from capgame.analyses.reruns.steps import Steps
 from capgame.game.clues import possible_causes
 from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.levels.known_night import with_known_crowds
 from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
@@ -29,14 +30,14 @@ from capgame.levels.sections.cluster import RateStep
 MAX_NIGHTS = 3  # each takes two runs
 
 
-def needs_hindsight(level: Level, own: RunChoices, other: RunChoices) -> Steps[bool]:
+def needs_hindsight(own: PlannedRun, other: RunChoices) -> Steps[bool]:
     """Return whether `other` fails to gain on some night that the player could not have told from this one."""
-    added, removed = changed_moves(own, other)
+    added, removed = changed_moves(own.choices, other)
     at = min(move.at or 0 for move in added or removed)
-    for night in list(_similar_nights(level, own, at))[:MAX_NIGHTS]:
+    for night in list(_similar_nights(own, at))[:MAX_NIGHTS]:
         try:
-            before = TrialOutcome((yield from play_to_end(night, own)))
-            after = TrialOutcome((yield from play_to_end(night, other)))
+            before = TrialOutcome((yield from play_to_end(PlannedRun(night, own.choices))))
+            after = TrialOutcome((yield from play_to_end(PlannedRun(night, other))))
         except RerunCrashed:
             return True
         if max(after.merit - before.merit, after.balance - before.balance) < CLOSE_POINTS:
@@ -44,15 +45,17 @@ def needs_hindsight(level: Level, own: RunChoices, other: RunChoices) -> Steps[b
     return False
 
 
-def _similar_nights(level: Level, own: RunChoices, at: int) -> Iterator[Level]:
+def _similar_nights(own: PlannedRun, at: int) -> Iterator[Level]:
     """Yield the other nights that the player could have expected at `at`, with only the faults known by then."""
-    with Rerun.of_play(level, own) as rerun:
+    with Rerun.of_play(own) as rerun:
         rerun.advance(at)
         possible = possible_causes(rerun.session)
     tonight = rerun.session.level
+    level = own.loaded_level
     names = (cause.name for cause in level.causes if cause.name in possible and cause.name != tonight.cause)
     expected = with_known_crowds(tonight, at)
-    for night in (expected, *(night_before_placement(force_cause(level, name), own.seed) for name in names)):
+    others = (night_before_placement(force_cause(level, name), own.choices.seed) for name in names)
+    for night in (expected, *others):
         faults = tuple(fault for fault in night.faults if is_known_at(night, fault, at))
         knows_all = all(fault in faults for fault in night.effective_faults)
         if (night is not tonight or not knows_all) and _rates_until(night, at) == _rates_until(tonight, at):

@@ -11,9 +11,9 @@ from capgame.analyses.reruns.crashes import RerunCrashed
 from capgame.analyses.reruns.steps import Steps
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.levels.level import Level
-from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, draw_night, seeds_with_cause
+from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, seeds_with_cause
 from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play, winning_plays
 from capgame.levels.sections.plays import Play, moves_for_cause
@@ -23,32 +23,34 @@ from capgame.values.page_instants import format_page_instant, resolve_page_insta
 MAX_NIGHTS = 5
 
 
-def play_other_nights(level: Level, result: RunResult) -> Steps[dict[RunChoices, bool]]:
+def play_other_nights(run: ScoredRun) -> Steps[dict[RunChoices, bool]]:
     """Return whether the choices of an unexpected win also win on each of some other nights; empty for other runs.
 
     In a level with a frontier no win is unexpected, because it invites plays of the player's own.
     """
-    if not result.won or level.debrief.frontier or not _is_unexpected(level, result):
+    level = run.loaded_level
+    if not run.result.won or level.debrief.frontier or not _is_unexpected(run):
         return {}
-    night = draw_night(level, result.seed)
+    night = run.level
     pages = page_times(night)
-    moves = tuple(f"{format_page_instant(move.at_us, pages)} {move.text}" for move in result.moves_done)
+    moves = tuple(f"{format_page_instant(move.at_us, pages)} {move.text}" for move in run.result.moves_done)
     seeds = list(seeds_with_cause(level, night.cause) if level.causes else NIGHT_SEEDS)
     won: dict[RunChoices, bool] = {}
-    for seed in [seed for seed in seeds if seed != result.seed][:MAX_NIGHTS]:
-        choices = replace(RunChoices.of_result(result, level), seed=seed, moves=moves)
+    for seed in [seed for seed in seeds if seed != run.result.seed][:MAX_NIGHTS]:
+        choices = replace(run.choices, seed=seed, moves=moves)
         with suppress(BadInput, RerunCrashed):  # that night may lack the page that a move responds to
-            other = yield from play_to_end(level, choices)
+            other = yield from play_to_end(PlannedRun(level, choices))
             won[choices] = other.won
     return won
 
 
-def _is_unexpected(level: Level, result: RunResult) -> bool:
+def _is_unexpected(run: ScoredRun) -> bool:
     """Return whether the level has winning plays, and the run is like none of them."""
-    made = {played.move.verb for played in result.moves_done}  # membership tests only
-    night = draw_night(level, result.seed)
-    needed = [_lesson_verbs(night, play) for play in _winning_plays_tonight(night, result.offer)]
-    return bool(winning_plays(level)) and not any(not verbs or any(verb in made for verb in verbs) for verbs in needed)
+    made = {played.move.verb for played in run.result.moves_done}  # membership tests only
+    night = run.level
+    needed = [_lesson_verbs(night, play) for play in _winning_plays_tonight(night, run.result.offer)]
+    is_like_one = any(not verbs or any(verb in made for verb in verbs) for verbs in needed)
+    return bool(winning_plays(run.loaded_level)) and not is_like_one
 
 
 def _winning_plays_tonight(night: Level, offer: str) -> Iterator[Play]:

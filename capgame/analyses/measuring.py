@@ -16,6 +16,7 @@ from capgame.game.config import RunConfig
 from capgame.game.headless import RunChoices, build_move_script, finish_run
 from capgame.game.past import Moment, RewindableRun
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.levels.level import Level
@@ -24,31 +25,31 @@ from capgame.values.units import SECOND_US
 MAX_BRANCH_US = 10 * SECOND_US  # a branch plays the rest of the night in one step, which a rewind may have to wait for
 
 
-def play_to_end(level: Level, choices: RunChoices) -> Steps[RunResult]:
+def play_to_end(run: PlannedRun) -> Steps[RunResult]:
     """Return a play's result, without a digest. Raises BadInput or RerunCrashed."""
-    with reporting_crash(level, choices), Rerun.of_play(level, choices) as rerun:
+    with reporting_crash(run), Rerun.of_play(run) as rerun:
         return (yield from rerun.result_steps(rerun.session.duration))
 
 
-def measure_play(level: Level, choices: RunChoices, product: str) -> Steps[PlayPoint]:
-    result = yield from play_to_end(level, choices)
-    return play_point(level, result, product)
+def measure_play(run: PlannedRun, product: str) -> Steps[PlayPoint]:
+    result = yield from play_to_end(run)
+    return play_point(ScoredRun(run.loaded_level, result), product)
 
 
-def measure_refunding_play(level: Level, choices: RunChoices, product: str) -> Steps[PlayPoint]:
+def measure_refunding_play(run: PlannedRun, product: str) -> Steps[PlayPoint]:
     """Measure a play that ends with a refund, and fill in its `without_refund` if a branch makes that cheap."""
-    with reporting_crash(level, choices), Rerun.of_play(level, choices) as rerun:
-        *earlier_moves, (refund_us, _) = build_move_script(rerun.session.config, choices.moves)
+    with reporting_crash(run), Rerun.of_play(run) as rerun:
+        *earlier_moves, (refund_us, _) = build_move_script(rerun.session.config, run.choices.moves)
         without_refund = None
         if refund_us > max(0, rerun.session.duration - MAX_BRANCH_US):
             yield from rerun.advance_steps(refund_us - 1)
-            without_refund = rerun.branch(earlier_moves, partial(_measure_branch, level, product))
+            without_refund = rerun.branch(earlier_moves, partial(_measure_branch, run.loaded_level, product))
         result = yield from rerun.result_steps(rerun.session.duration)
-    return replace(play_point(level, result, product), without_refund=without_refund)
+    return replace(play_point(ScoredRun(run.loaded_level, result), product), without_refund=without_refund)
 
 
-def play_job(level: Level, choices: RunChoices, product: str) -> Job[PlayPoint]:
-    return job(measure_play, level, choices, product).on(Worker.EITHER)
+def play_job(run: PlannedRun, product: str) -> Job[PlayPoint]:
+    return job(measure_play, run, product).on(Worker.EITHER)
 
 
 def branch_job(run: RewindableRun, branch: Moment, product: str, *, is_past: bool) -> Job[PlayPoint]:
@@ -75,18 +76,18 @@ class PlayTable:
         jobs = []
         for play in missing:
             measure = measure_refunding_play if play in branching else measure_play
-            jobs.append(job(measure, self.level, play, self.product).on(Worker.EITHER))
+            jobs.append(job(measure, PlannedRun(self.level, play), self.product).on(Worker.EITHER))
         points = await self.runner.run_all(jobs)
         self.points.update(zip(missing, points, strict=True))
 
 
 def _measure_branch(level: Level, product: str, rerun: Rerun) -> PlayPoint:
-    return play_point(level, finish(rerun.result_steps(rerun.session.duration)), product)
+    return play_point(ScoredRun(level, finish(rerun.result_steps(rerun.session.duration))), product)
 
 
 async def _measure_rest(session: Session, moves: TimedMoves, product: str) -> PlayPoint:
     Rerun.resume(session, moves).advance(session.duration)
-    return play_point(session.config.level, await finish_run(session), product)
+    return play_point(ScoredRun(session.config.level, await finish_run(session)), product)
 
 
 def simulate(config: RunConfig, moves: TimedMoves, until_us: int) -> Steps[RunResult]:

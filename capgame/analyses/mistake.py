@@ -9,6 +9,7 @@ from capgame.analyses.hindsight import needs_hindsight
 from capgame.analyses.measuring import PlayTable
 from capgame.analyses.plays import PlayPoint
 from capgame.analyses.reruns.jobs import job
+from capgame.game.runs import PlannedRun
 
 MAX_HINDSIGHT_CHECKS = 3
 
@@ -27,7 +28,8 @@ async def search_for_mistake(
     If the account `has_omission`, clean-up moves are tried first, and one that gains a star ends the search.
     """
     known = (own, *others)
-    changes = await table.runner.run(job(list_changes, table.level, own.choices, offers, table.product, known)) or ()
+    run = PlannedRun(table.level, own.choices)
+    changes = await table.runner.run(job(list_changes, run, offers, table.product, known)) or ()
     likely = clean_ups(changes, own) if has_omission else []
     mistake = None
     for tried in (likely, changes):
@@ -53,7 +55,7 @@ async def _foreseeable_mistake(
         if mistake is None or mistake.better is None or mistake.change.is_foreseeable:
             return mistake
         play = mistake.change.choices
-        if await table.runner.run(job(needs_hindsight, table.level, own.choices, play)) is False:
+        if await table.runner.run(job(needs_hindsight, PlannedRun(table.level, own.choices), play)) is False:
             return mistake
         changes = [change for change in changes if change.choices != play]
     return worst_of([change for change in changes if change.is_foreseeable])

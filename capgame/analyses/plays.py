@@ -15,6 +15,7 @@ from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.placement import Design
 from capgame.game.results.schema import ProductResult, RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.levels.level import Level
 from capgame.levels.placement import Placement
@@ -79,10 +80,11 @@ def canonical_choices(level: Level, choices: RunChoices) -> RunChoices:
     return RunChoices(config.offer.name, choices.seed, tuple(knobs), tuple(moves))
 
 
-def play_point(level: Level, result: RunResult, product: str) -> PlayPoint:
-    choices = canonical_choices(level, RunChoices.of_result(result, level))
+def play_point(run: ScoredRun, product: str) -> PlayPoint:
+    result = run.result
+    choices = canonical_choices(run.loaded_level, run.choices)
     judged: RunResult | ProductResult = next((entry for entry in result.products if entry.name == product), result)
-    config = next(part for part in choices.config(level).parts if part.product == product)
+    config = next(part for part in choices.config(run.loaded_level).parts if part.product == product)
     losers = (entry.name for entry in result.products if entry.outcome is RunOutcome.LOST)
     return PlayPoint(
         replace(summarize(result), digest="", events=0, virtual_s=0),  # these depend on whether it was traced

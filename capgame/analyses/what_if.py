@@ -18,8 +18,8 @@ from capgame.game.config import RunConfig, find_offer
 from capgame.game.decisions import describe_knob
 from capgame.game.headless import RunChoices
 from capgame.game.results.comparison import divergence_time
+from capgame.game.runs import PlannedRun
 from capgame.i18n import punctuate, tr
-from capgame.levels.level import Level
 from capgame.levels.offer_names import display_order, offer_names_by_product
 from capgame.levels.placement import PLACE, Placement, format_counts
 from capgame.levels.reference_plays import offer_of_play
@@ -68,18 +68,17 @@ class WhatIf:
 
     def __init__(
         self,
-        level: Level,
-        own: RunChoices,
+        own: PlannedRun,
         offers: Collection[str],
         product: str = "",
         measured: Measurements | None = None,
     ) -> None:
         self._measured = {} if measured is None else measured
-        self.level, self.own, self.product = level, own, product
-        self._offers = [offer.name for offer in display_order(level.offers) if offer.name in offers]
-        self._space = PlaySpace(level, own.seed)
+        self.level, self.own, self.product = own.loaded_level, own.choices, product
+        self._offers = [offer.name for offer in display_order(own.loaded_level.offers) if offer.name in offers]
+        self._space = PlaySpace(own.loaded_level, own.choices.seed)
         self.stops: list[Stop] = []
-        self.start_from(own)
+        self.start_from(own.choices)
 
     @property
     def play(self) -> Candidate:

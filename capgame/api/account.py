@@ -6,9 +6,8 @@ from dataclasses import dataclass
 
 from capgame.analyses.account import causes
 from capgame.analyses.account.items import Account
-from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
-from capgame.levels.level import Level
+from capgame.game.runs import ScoredRun
 from capgame.views.account.items import ItemView
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.notes import result_items
@@ -48,20 +47,18 @@ class AccountItem:
         return f"<AccountItem {self.text}>"
 
 
-def public_items(
-    level: Level, result: RunResult, account: Account, product: str | None = None
-) -> tuple[AccountItem, ...]:
+def public_items(run: ScoredRun, account: Account, product: str | None = None) -> tuple[AccountItem, ...]:
     """Return the items of one product, by default the weakest, with their wording, as the API's plain data."""
-    name = weakest_product(result) if product is None else product
-    return tuple(map(_public_item, result_items(level, result, account.of_product(name))))
+    name = weakest_product(run.result) if product is None else product
+    return tuple(map(_public_item, result_items(run, account.of_product(name))))
 
 
-def account_json(level: Level, result: RunResult, account: Account) -> dict[str, object]:
+def account_json(run: ScoredRun, account: Account) -> dict[str, object]:
     """Return the keys that `--account` adds to a result's JSON."""
-    document: dict[str, object] = {"account": as_json(public_items(level, result, account))}
-    if result.products:
-        names = [product.name for product in result.products]
-        document["account_by_product"] = {name: as_json(public_items(level, result, account, name)) for name in names}
+    document: dict[str, object] = {"account": as_json(public_items(run, account))}
+    if run.result.products:
+        names = [product.name for product in run.result.products]
+        document["account_by_product"] = {name: as_json(public_items(run, account, name)) for name in names}
     return document
 
 

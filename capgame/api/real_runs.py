@@ -10,12 +10,12 @@ from typing import Any, NoReturn
 
 from capgame.api.result import Result
 from capgame.errors import BadInput, Problem, Undecided
-from capgame.game.headless import RunChoices, no_hook
+from capgame.game.headless import no_hook
 from capgame.game.real import find_backend
 from capgame.game.real.headless import RealRun, run_real
+from capgame.game.runs import PlannedRun
 from capgame.game.script import SessionHook
 from capgame.i18n import tr
-from capgame.levels.level import Level
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -41,14 +41,14 @@ class RealResult(Result):
 
 
 def play_real(
-    level: Level,
-    choices: RunChoices,
+    run: PlannedRun,
     backend: str,
     hooks: Sequence[tuple[int, SessionHook]] = (),
     on_start: SessionHook = no_hook,
 ) -> RealRun:
+    choices = run.choices
     return run_real(
-        level, backend,
+        run.loaded_level, backend,
         strategy=choices.offer, knobs=dict(choices.knobs), seed=choices.seed, moves=choices.moves,
         hooks=hooks, begun=on_start,
     )  # fmt: skip

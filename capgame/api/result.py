@@ -17,6 +17,7 @@ from capgame.checkers.history.write import json_lines
 from capgame.errors import BadInput, Problem, Undecided, suggest_name
 from capgame.game.results.schema import RunResult, TruthResult
 from capgame.game.results.serialization import as_json
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.session import Session
 from capgame.i18n import tr
@@ -50,7 +51,7 @@ class Result(RunResult):
         from capgame.views.debrief.ending import describe_broken_limits
 
         run = f"{self.level.id}, {self.offer}, seed {self.seed}"
-        if limits := describe_broken_limits(self._level, self):
+        if limits := describe_broken_limits(self._run):
             return f"<Result {run}: lost, score {self.score}. {limits}>"
         return f"<Result {run}: {self.outcome}, score {self.score}, {self.stars} of 3 stars>"
 
@@ -90,10 +91,10 @@ class Result(RunResult):
 
         if product is not None:
             product_index([entry.product for entry in self._histories], product)  # rejects an unknown name
-        account = account_of_result(self._level, self)
+        account = account_of_result(self._run)
         if account is None:
             raise Undecided(tr("transcript.unrepeatable"))
-        return public_items(self._level, self, account, product)
+        return public_items(self._run, account, product)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the document that `capgame run --json` prints, without `wall_s`."""
@@ -108,19 +109,24 @@ class Result(RunResult):
         from capgame.records.replay_file import format_replay
 
         check_output(fspath(path), "path", REPLAY)
-        write_text(fspath(path), "path", [format_replay(self, self._level_to_share(include_answers), self._went_back)])
+        text = format_replay(self._run_to_share(include_answers), self._went_back)
+        write_text(fspath(path), "path", [text])
         return Path(path)
 
     def share_code(self, *, include_answers: bool = False) -> str:
         """Return the replay as one line. Raises BadInput if the level is too large for a code."""
         from capgame.records.share_code import encode_run
 
-        return encode_run(self, self._level_to_share(include_answers), self._went_back)
+        return encode_run(self._run_to_share(include_answers), self._went_back)
 
-    def _level_to_share(self, include_answers: bool) -> Level:
+    @property
+    def _run(self) -> ScoredRun:
+        return ScoredRun(self._level, self)
+
+    def _run_to_share(self, include_answers: bool) -> ScoredRun:
         from capgame.levels.answers import without_answers
 
-        return self._level if include_answers else without_answers(self._level)
+        return self._run if include_answers else ScoredRun(without_answers(self._level), self)
 
     def save_history(self, path: str | PathLike[str]) -> list[Path]:
         """Write the history as `.edn` or `.jsonl`, one file per product, and return the paths."""

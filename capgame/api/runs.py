@@ -21,6 +21,7 @@ from capgame.errors import Notice
 from capgame.game.config import capped_knobs
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.real import SIMULATOR, choose_offer
+from capgame.game.runs import PlannedRun
 from capgame.levels.level import Level
 from capgame.levels.nights import resolve_play
 from capgame.runtime.gc import gc_paused
@@ -67,9 +68,9 @@ def run(
         from capgame.api.real_runs import play_real, real_result, reject_simulator_options
 
         reject_simulator_options(backend, {"policy": policy, "until": until})
-        return real_result(play_real(*_prepare(level, strategy, knobs, seed, moves, faults, play, backend), backend))
+        return real_result(play_real(_prepare(level, strategy, knobs, seed, moves, faults, play, backend), backend))
     until_us = None if until is None else to_microseconds(until, "until")
-    return _simulate(*_prepare(level, strategy, knobs, seed, moves, faults, play), policy, until_us)
+    return _simulate(_prepare(level, strategy, knobs, seed, moves, faults, play), policy, until_us)
 
 
 def start(
@@ -83,7 +84,7 @@ def start(
     play: str | None = None,
 ) -> Game:
     """Return a game at time 0, to be stepped. The arguments are those of `run`. Raises BadInput."""
-    return Game(Simulation(*_prepare(level, strategy, knobs, seed, moves, faults, play)))
+    return Game(Simulation(_prepare(level, strategy, knobs, seed, moves, faults, play)))
 
 
 def verify(replay: str | PathLike[str]) -> Result:
@@ -108,8 +109,8 @@ def verify(replay: str | PathLike[str]) -> Result:
 
 
 @gc_paused()  # until the session is garbage, so that one collection visits it instead of three
-def _simulate(level: Level, choices: RunChoices, policy: PolicySource | None, until_us: int | None) -> Result:
-    played = play_level(level, choices, policy=policy, until_us=until_us)
+def _simulate(run: PlannedRun, policy: PolicySource | None, until_us: int | None) -> Result:
+    played = play_level(run, policy=policy, until_us=until_us)
     return Result.of(played.result, played.session)
 
 
@@ -122,8 +123,8 @@ def _prepare(
     faults: Sequence[FaultSource] | None,
     play: str | None,
     backend: str = SIMULATOR,
-) -> tuple[Level, RunChoices]:
-    """Validate the arguments, and return the level with the added faults and strategy, and the choices."""
+) -> PlannedRun:
+    """Validate the arguments, and return the run. Its level has the added faults and strategy."""
     strategy, seed = ("" if strategy is None else strategy), ("" if seed is None else seed)
     require_type(seed, str | int, "seed", '"KIWI"')
     require_type(play, str | None, "play", '"reference"')
@@ -148,7 +149,7 @@ def _prepare(
         _warn_about_unused_keys(loaded)
     for problem in capped_knobs(level, chosen.offer, dict(chosen.knobs)):
         print_notice(str(problem))
-    return level, chosen
+    return PlannedRun(level, chosen)
 
 
 def _warn_about_unused_keys(level: Level) -> None:

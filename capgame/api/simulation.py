@@ -15,6 +15,7 @@ from capgame.game.config import RunConfig
 from capgame.game.fog import TALLY_INTERVAL_US
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script, finish_run, no_hook
 from capgame.game.operator.rules import offered_moves
+from capgame.game.runs import PlannedRun
 from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.session import Session
 from capgame.levels.level import Level
@@ -33,20 +34,19 @@ class Simulation:
 
     def __init__(
         self,
-        level: Level,
-        choices: RunChoices,
+        run: PlannedRun,
         *,
         keep_trace: bool = False,
         traced: bool = True,
         hooks: Sequence[tuple[int, SessionHook]] = (),
         begun: SessionHook = no_hook,
     ) -> None:
-        self._original = level
+        self._original = run.loaded_level
         self._draft: LevelDraft | None = None  # None until the level changes
-        self._choices = choices
+        self._choices = run.choices
         self._keep_trace, self._traced, self._hooks, self._begun = keep_trace, traced, hooks, begun
-        config = choices.config(level)
-        self._script = build_move_script(config, choices.moves)
+        config = run.config()
+        self._script = build_move_script(config, run.choices.moves)
         self._start(config, self._script)
 
     def _start(self, config: RunConfig, script: Sequence[tuple[int, Move]]) -> None:

@@ -8,9 +8,8 @@ from itertools import zip_longest
 
 from capgame.analyses.account.items import Account
 from capgame.errors import sanitize, shorten
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import about_another_player, punctuate, tr, using_level_words
-from capgame.levels.level import Level
 from capgame.records.share_text import format_outcome
 from capgame.render.report.result_text import PAGE_WIDTH, contract_name, contract_state, join_paragraphs, wrap_text
 from capgame.render.text import hanging_indent, pad, wrap_document
@@ -37,15 +36,14 @@ SETUP_DIFFERENCE_MESSAGES = {
 @dataclass(frozen=True, slots=True)
 class ComparedRun:
     name: str
-    level: Level
-    result: RunResult
+    run: ScoredRun
     account: Account | None = None
     origin: str = ""  # its file or sender, if the name doesn't say that
 
 
 def format_diff(left: ComparedRun, right: ComparedRun) -> str:
-    diff = diff_results(left.result, right.result)
-    origins = [punctuate("{}: {}", run.name, run.origin) for run in (left, right) if run.origin]
+    diff = diff_results(left.run.result, right.run.result)
+    origins = [punctuate("{}: {}", side.name, side.origin) for side in (left, right) if side.origin]
     paragraphs = [origins, _divergence_lines(diff, (left.name, right.name)), _table_lines(left, right)]
     if diff.second is not None:
         with about_another_player():
@@ -73,8 +71,8 @@ def _divergence_lines(diff: RunDiff, names: tuple[str, str]) -> Iterator[str]:
 
 def _table_lines(left: ComparedRun, right: ComparedRun) -> Iterator[str]:
     """Yield the two runs side by side: their setup, the knobs that differ, and their results."""
-    first = left.result
-    second = right.result
+    first = left.run.result
+    second = right.run.result
     yield from _table_row("", left.name, right.name)
     yield from _table_row(tr("cli.head-level"), first.level.id, second.level.id)
     yield from _table_row(tr("cli.head-night"), first.seed, second.seed)
@@ -82,34 +80,34 @@ def _table_lines(left: ComparedRun, right: ComparedRun) -> Iterator[str]:
     for knob, value in first.knobs.items():
         if second.knobs.get(knob, value) != value:
             yield from _table_row(knob, value, second.knobs[knob])
-    left_cells = _result_cells(left)
-    right_cells = _result_cells(right)
+    left_cells = _result_cells(left.run)
+    right_cells = _result_cells(right.run)
     for label in left_cells | right_cells:
         yield from _table_row(label, left_cells.get(label, ABSENT), right_cells.get(label, ABSENT))
 
 
-def _result_cells(run: ComparedRun) -> dict[str, str]:
+def _result_cells(run: ScoredRun) -> dict[str, str]:
     """Return the outcome, meters and contracts by their labels. Another level or product has other ones."""
     result = run.result
     cells = {tr("pages.came-to"): format_outcome(result.outcome, result.stars, result.score)}
     if result.products:
         cells[tr("result.weakest")] = weakest_product(result)
-    for meter in final_meters(run.level, result):
+    for meter in final_meters(run):
         cells[meter.name.harm] = punctuate("{} ({})", meter.reading.figure, meter.limit)
     for contract, status in result.contracts.items():
         cells[contract_name(run.level, contract)] = contract_state(status)
     return cells
 
 
-def _item_lines(run: ComparedRun) -> Iterator[str]:
+def _item_lines(side: ComparedRun) -> Iterator[str]:
     """Yield the largest items, without their letters, since those would be taken for the runs' names."""
-    items = result_items(run.level, run.result, run.account) if run.account else ()
+    items = result_items(side.run, side.account) if side.account else ()
     shown = leading_items(items)
     if shown:
-        yield tr("transcript.cost-of", name=run.name)
+        yield tr("transcript.cost-of", name=side.name)
     for view in shown:
         yield from hanging_indent("- ", view.heading, PAGE_WIDTH)
-    with using_level_words(run.level.words):
+    with using_level_words(side.run.level.words):
         omitted = describe_omitted(items, shown)
     yield from wrap_text(omitted)
 

@@ -17,6 +17,7 @@ from capgame.errors import Undecided, sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.real.headless import RealRun
 from capgame.game.results.serialization import as_json
+from capgame.game.runs import ScoredRun
 from capgame.game.shell_commands import command_for_result
 from capgame.i18n import tr
 from capgame.levels.validation.claims import claim_warnings
@@ -32,15 +33,15 @@ def run_on_real_servers(options: argparse.Namespace) -> int:
     """Play a level on a real database and print the result. Return 1 if a claim fails. Raises Undecided."""
     reject_simulator_options(options.backend, {f"--{name}": getattr(options, name) for name in SIMULATOR_OPTIONS})
     request = resolve_run_request(options)
-    check_history_option(options, request.level)
+    check_history_option(options, request.run.level)
     claims = request.claims()
-    for message in claim_warnings(request.level, request.expect, stopped=False):
+    for message in claim_warnings(request.run.level, request.expect, stopped=False):
         print_error(message)
     started = time.perf_counter()
     progress = RunProgress()
-    description = f"{request.level.id}, {options.backend}"
+    description = f"{request.run.level.id}, {options.backend}"
     with DelayedProgressBar(description, progress.fraction):
-        run = play_real(request.level, request.choices, options.backend, list(claims.hooks()), progress.begin)
+        run = play_real(request.run, options.backend, list(claims.hooks()), progress.begin)
     wall_s = round(time.perf_counter() - started, 3)
     if options.history is not None:
         write_histories(product_histories(run.session), options.history, "--history")
@@ -50,7 +51,7 @@ def run_on_real_servers(options: argparse.Namespace) -> int:
         print_json({**result, "backend": run.describe(), **edition, "wall_s": wall_s})
     if run.result is None:
         raise Undecided(run.session.lag.explain(run.session.server))
-    command = sanitize(command_for_result(run.result, request.level, request.level_arguments))
+    command = sanitize(command_for_result(ScoredRun(request.run.loaded_level, run.result), request.level_arguments))
     command += f" --backend {options.backend}"
     if not options.json:
         print(_report(run, all_items=options.account), command, sep="\n")
@@ -65,7 +66,7 @@ def _document(run: RealRun, *, with_account: bool) -> dict[str, Any]:
         return {"outcome": "inconclusive"}
     document: dict[str, Any] = as_json(run.result)
     if with_account:
-        document |= account_json(run.session.level, run.result, observed_account(_as_headless(run)))
+        document |= account_json(ScoredRun(run.session.level, run.result), observed_account(_as_headless(run)))
     return document
 
 

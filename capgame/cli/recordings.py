@@ -14,6 +14,7 @@ from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.errors import BadInput, CapgameError, Problem, sanitize, shorten
 from capgame.game.headless import no_hook
 from capgame.game.puzzles.defence import original_puzzle
+from capgame.game.runs import ScoredRun
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
@@ -36,7 +37,7 @@ from capgame.records.submissions.extraction import (
     read_submissions,
 )
 from capgame.records.submissions.recording import NothingSubmitted, Recording
-from capgame.records.verification import VerifiedRun, verify
+from capgame.records.verification import verify
 from capgame.runtime import path_checks
 from capgame.runtime.named_files import read_bytes
 
@@ -329,7 +330,7 @@ def verify_with_progress(
     hooks: Sequence[tuple[int, SessionHook]] = (),
     *,
     announced: Container[str] = (),
-) -> VerifiedRun:
+) -> ScoredRun:
     """Call `verify` with a progress bar. Warn if the recording brings its own level, unless that id was `announced`."""
 
     def begin(session: Session) -> None:
@@ -346,8 +347,8 @@ def verify_with_progress(
     return run
 
 
-def account_with_progress(run: VerifiedRun) -> Account:
+def account_with_progress(run: ScoredRun) -> Account:
     from capgame.analyses.account.investigation import account_of_result  # `--json` doesn't need it
 
     with DelayedProgressBar(tr("cli.tracing"), lambda: None):
-        return account_of_result(run.level, run.result) or Account()
+        return account_of_result(run) or Account()

@@ -23,6 +23,7 @@ from capgame.game.config import capped_knobs
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.real import SIMULATOR, choose_offer
+from capgame.game.runs import PlannedRun
 from capgame.game.shell_commands import arguments_with_faults
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import STDIN, earlier_edition_of, find_level
@@ -45,15 +46,14 @@ if TYPE_CHECKING:
 class RunRequest:
     """Everything that determines a run, and the expectations to check on it."""
 
-    level: Level
-    choices: RunChoices
+    run: PlannedRun
     expect: tuple[str, ...] = ()
     policy: str | None = None  # a file
     level_arguments: tuple[str, ...] = ()  # see `HeadlessRun`
     edition: dict[str, object] | None = None  # see `edition_json`
 
     def claims(self) -> ExpectationChecker:
-        return ExpectationChecker(self.expect, page_times(draw_night(self.level, self.choices.seed)))
+        return ExpectationChecker(self.expect, page_times(self.run.level))
 
 
 def real_backend(options: argparse.Namespace) -> str:
@@ -78,7 +78,7 @@ def resolve_run_request(options: argparse.Namespace) -> RunRequest:
     """Return the run that the options describe, and warn about those that will have no effect. Raises BadInput."""
     request = _build_request(load_level(options), options)
     _warn_about_missing_leader(request, options.fault)
-    warn_about_capped_knobs(request.level, [request.choices])
+    warn_about_capped_knobs(request.run.loaded_level, [request.run.choices])
     return request
 
 
@@ -100,8 +100,8 @@ def warn_about_capped_knobs(level: Level, runs: Iterable[RunChoices]) -> None:
 
 def _warn_about_missing_leader(request: RunRequest, faults: Sequence[str]) -> None:
     for fault in filter(names_leader, faults):
-        if all(part.strategy.leaderless for part in request.choices.config(request.level).parts):
-            reason = tr("authoring.no-leader", node=request.level.cluster.nodes[0])
+        if all(part.strategy.leaderless for part in request.run.config().parts):
+            reason = tr("authoring.no-leader", node=request.run.level.cluster.nodes[0])
             print_error(tr("unused.warning", problem=Problem("--fault", fault, reason, missing=True)))
 
 
@@ -126,7 +126,7 @@ def _build_request(edition: Level, options: argparse.Namespace) -> RunRequest:
     build_move_script(config, choices.moves)
     check_claims(config.level, options.expect, page_times(config.level), "--expect")
     expect = (*play_claims, *options.expect)
-    return RunRequest(level, choices, expect, options.policy, level_arguments, edition_json(edition))
+    return RunRequest(PlannedRun(level, choices), expect, options.policy, level_arguments, edition_json(edition))
 
 
 FAULT = CliArgument("--fault", tr_lazy("api.help-fault"), "FAULT", repeatable=True)

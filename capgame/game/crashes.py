@@ -7,8 +7,9 @@ from dataclasses import dataclass
 from functools import partial
 
 from capgame.errors import CapgameError, SimulationError
-from capgame.game.headless import ChoicesNote, RunChoices
-from capgame.game.shell_commands import command_for_choices, self_contained_command
+from capgame.game.headless import ChoicesNote
+from capgame.game.runs import PlannedRun
+from capgame.game.shell_commands import command_for_planned_run, self_contained_command
 from capgame.i18n import tr
 from capgame.levels.level import Level
 
@@ -34,16 +35,16 @@ def crash_reason(error: Exception) -> str:
     return str(error) if isinstance(error, CapgameError) else f"{type(error).__name__}: {error}"
 
 
-def describe_crash(level: Level, choices: RunChoices, error: Exception, arguments: Sequence[str] = ()) -> RunCrash:
+def describe_crash(run: PlannedRun, error: Exception, arguments: Sequence[str] = ()) -> RunCrash:
     """Describe the run that raised `error`, or raise it again if it is no crash. `arguments` name the level."""
     if not is_crash(error):
         raise error
-    build = partial(command_for_choices, choices, level)
-    command = build(arguments) if arguments else self_contained_command(level, build)
-    return RunCrash(choices.offer or level.offers[0].name, crash_reason(error), command)
+    build = partial(command_for_planned_run, run)
+    command = build(arguments) if arguments else self_contained_command(run.loaded_level, build)
+    return RunCrash(run.choices.offer or run.loaded_level.offers[0].name, crash_reason(error), command)
 
 
 def find_crash(level: Level, error: Exception) -> RunCrash | None:
     """Describe the run of `RunChoices.run` in which `error` was raised. Return None if it came from elsewhere."""
     note = next((note for note in getattr(error, "__notes__", ()) if isinstance(note, ChoicesNote)), None)
-    return describe_crash(level, note.choices, error) if note is not None and is_crash(error) else None
+    return describe_crash(PlannedRun(level, note.choices), error) if note is not None and is_crash(error) else None

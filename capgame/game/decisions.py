@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from capgame.game.config import configure_run
-from capgame.game.headless import plan_knob_values
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.settings import knob_settings
 from capgame.i18n import tr, tr_prose
 from capgame.levels.level import Level
@@ -14,17 +13,17 @@ from capgame.levels.sections.display import VALUE_PLACEHOLDER
 from capgame.values.units import format_clock
 
 
-def describe_decisions(level: Level, result: RunResult) -> list[str]:
+def describe_decisions(run: ScoredRun) -> list[str]:
     """Return the offer, each setting of the plan, and each move that took effect."""
-    moves = (describe_timed_move(move.text, move.at_us) for move in result.moves_done)
-    return [result.offer, *describe_plan(level, result), *moves]
+    moves = (describe_timed_move(move.text, move.at_us) for move in run.result.moves_done)
+    return [run.result.offer, *describe_plan(run), *moves]
 
 
-def describe_plan(level: Level, result: RunResult) -> list[str]:
+def describe_plan(run: ScoredRun) -> list[str]:
     """Return each setting of the plan. A value that the choice page doesn't offer is marked."""
-    knobs = plan_knob_values(result, level)
-    unoffered = unoffered_knobs(level, result.offer, knobs)
-    settings = {name: describe_knob(level, name, value) for name, value in knobs.items() if value}
+    knobs = run.plan_knobs
+    unoffered = unoffered_knobs(run.level, run.result.offer, knobs)
+    settings = {name: describe_knob(run.level, name, value) for name, value in knobs.items() if value}
     return [tr("whatif.not-offered", setting=text) if name in unoffered else text for name, text in settings.items()]
 
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from capgame.game.crashes import RunCrash, describe_crash
 from capgame.game.headless import RunChoices, no_hook
 from capgame.game.results.schema import RunResult, TruthResult, UptimeResult
+from capgame.game.runs import PlannedRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.script import SessionHook
 from capgame.levels.level import Level
@@ -52,7 +53,7 @@ def compute_frontier(
         try:
             results.append(summarize_unattended(choices.run(level, begun=begun).result))
         except Exception as error:
-            crashes.append(describe_crash(level, choices, error, level_arguments))
+            crashes.append(describe_crash(PlannedRun(level, choices), error, level_arguments))
     return Frontier(level.id, RunChoices(seed=seed).config(level).seed, tuple(results), tuple(crashes))
 
 

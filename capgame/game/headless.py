@@ -118,10 +118,6 @@ class RunChoices:
     moves: tuple[str, ...] = ()
 
     @classmethod
-    def of_result(cls, result: RunResult, level: Level) -> Self:
-        return cls(result.offer, result.seed, tuple(plan_knob_values(result, level).items()), tuple(result.script))
-
-    @classmethod
     def of_play(cls, play: Play) -> Self:
         return cls(play.strategy, play.seed, play.knobs, play.moves)
 
@@ -147,11 +143,6 @@ class ChoicesNote(str):
 
     __slots__ = ("choices",)
     choices: RunChoices
-
-
-def plan_knob_values(result: RunResult, level: Level) -> dict[str, str]:
-    """Return the values of the knobs that the player may set in the plan. The offer determines the others."""
-    return {name: result.knobs[name] for name in level.plan_knobs if name in result.knobs}
 
 
 def _run_script(

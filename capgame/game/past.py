@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from capgame.game.config import RunConfig
 from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.runs import PlannedRun
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
-from capgame.levels.level import Level
 
 
 class Moment(NamedTuple):
@@ -30,11 +30,11 @@ class RewindableRun(NamedTuple):
     until: int
 
     @classmethod
-    def of(cls, level: Level, choices: RunChoices, stopped_us: int | None = None) -> RewindableRun:
+    def of(cls, run: PlannedRun, stopped_us: int | None = None) -> RewindableRun:
         """Build a run that lasts until `stopped_us`, or to the end of the level. May raise BadInput."""
-        config = choices.config(level)
-        until = level.duration_us if stopped_us is None else stopped_us
-        return cls(config, tuple(build_move_script(config, choices.moves)), until)
+        config = run.config()
+        until = run.loaded_level.duration_us if stopped_us is None else stopped_us
+        return cls(config, tuple(build_move_script(config, run.choices.moves)), until)
 
     @property
     def choices(self) -> RunChoices:

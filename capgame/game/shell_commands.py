@@ -8,8 +8,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from pathlib import PurePath
 
-from capgame.game.headless import HeadlessRun, RunChoices, plan_knob_values
-from capgame.game.results.schema import RunResult
+from capgame.game.headless import HeadlessRun
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.runtime import shell
@@ -18,10 +18,10 @@ from capgame.strategies.user_strategies import defining_file
 from capgame.values.units import format_duration
 
 
-def command_for_result(result: RunResult, level: Level, level_arguments: Sequence[str] = ()) -> str:
+def command_for_result(run: ScoredRun, level_arguments: Sequence[str] = ()) -> str:
     """Return the `capgame run ...` command for a result, omitting an offer or seed that is the level's default."""
-    knobs, moves = tuple(plan_knob_values(result, level).items()), tuple(move.line for move in result.moves)
-    command = command_for_choices(RunChoices(result.offer, result.seed, knobs, moves), level, level_arguments)
+    command = command_for_planned_run(run.planned, level_arguments)
+    result = run.result
     return command if result.stopped_us is None else f"{command} --until {format_duration(result.stopped_us)}"
 
 
@@ -33,8 +33,10 @@ def self_contained_command(level: Level, build: Callable[[Sequence[str]], str]) 
     return f"echo {encoded} | base64 -d | {build(['-', *load_arguments_for(level)])}"
 
 
-def command_for_choices(choices: RunChoices, level: Level, level_arguments: Sequence[str] = ()) -> str:
+def command_for_planned_run(run: PlannedRun, level_arguments: Sequence[str] = ()) -> str:
     """Return the command for a run that may have no result."""
+    level = run.loaded_level
+    choices = run.choices
     argv = ["capgame", "run", *(level_arguments or [_level_argument(level), *load_arguments_for(level)])]
     if choices.offer not in ("", level.offers[0].name):
         argv += ["--strategy", choices.offer]
@@ -51,7 +53,7 @@ def command_for_run(run: HeadlessRun) -> str:
     """Return `command_for_result` without the moves that were refused immediately, which had no effect."""
     submitted = zip(run.result.moves, run.session.operator.records, strict=True)
     accepted = tuple(move for move, record in submitted if record.accepted)
-    return command_for_result(replace(run.result, moves=accepted), run.config.level, run.level_arguments)
+    return command_for_result(ScoredRun(run.config.level, replace(run.result, moves=accepted)), run.level_arguments)
 
 
 def command_for_play(level: Level, name: str) -> str:

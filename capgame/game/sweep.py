@@ -16,6 +16,7 @@ from capgame.game.config import configure_run, find_offer
 from capgame.game.crashes import crash_reason, is_crash
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
 from capgame.game.results.schema import RunResult, strip_details
+from capgame.game.runs import PlannedRun
 from capgame.i18n import ENGLISH, join_names, tr, using_language
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -28,7 +29,7 @@ from capgame.values.seed import PRONOUNCEABLE_SEED_COUNT, canonical_seed, pronou
 
 RANGE_SEPARATOR = ".."
 
-PlayLevel = Callable[[Level, RunChoices], HeadlessRun]  # sent to workers, so it must be picklable
+PlayLevel = Callable[[PlannedRun], HeadlessRun]  # sent to workers, so it must be picklable
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,11 +144,7 @@ def _offer_knobs(level: Level, offer: str) -> dict[str, Knob]:
     return {f"{part.begins}{name}": knob for part in parts for name, knob in part.declared_knobs.items()}
 
 
-def _play_script(level: Level, choices: RunChoices) -> HeadlessRun:
-    return choices.run(level)
-
-
-def run_sweep(wanted: Sequence[SweepPoint], pool: Pool, play: PlayLevel = _play_script) -> Iterator[SweepResult]:
+def run_sweep(wanted: Sequence[SweepPoint], pool: Pool, play: PlayLevel = PlannedRun.play) -> Iterator[SweepResult]:
     """Run the points on the pool and yield their results in order, each as soon as possible."""
     runs = submit_in_order(
         pool,
@@ -173,7 +170,7 @@ def _run_point(play: PlayLevel, source: str, path: str, choices: RunChoices, loa
     for file in loads:  # a Dask worker does not inherit our imports
         load_strategies_once(file)
     level = _unlock_knobs(_load_level(source, path), tuple(dict(choices.knobs)))
-    return strip_details(play(level, choices).result)
+    return strip_details(play(PlannedRun(level, choices)).result)
 
 
 def _unlock_knobs(level: Level, knobs: tuple[str, ...]) -> Level:

@@ -80,7 +80,7 @@ def using_level_words(words: LevelWords) -> Iterator[None]:
 
 
 def in_level_words[Function: Callable[..., Any]](function: Function) -> Function:
-    """Run a function with the words of its first argument, a level or a captured run. It must not be a generator."""
+    """Run a function with the words of its first argument, a level or a run. It must not be a generator."""
 
     @wraps(function)
     def worded(owner: HasWords, /, *args: object, **named: object) -> object:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 
 from capgame.levels.level import Level
@@ -22,13 +21,6 @@ def with_layout(level: Level, placement: Placement, head: str = "") -> Level:
     if written is not None:
         written = replace(written, regions=_with_nodes(written.regions, placement))
     return replace(level, cluster=cluster, written=written)
-
-
-def as_placed(level: Level, knobs: Mapping[str, str]) -> Level:
-    """Return the level with the placement among a run's knobs; unchanged if it has no placement."""
-    if level.placement is None:
-        return level
-    return with_layout(level, level.placement.placement_in(knobs))
 
 
 def night_before_placement(level: Level, seed: str) -> Level:

@@ -19,6 +19,7 @@ from capgame.checkers.history.operation import OK
 from capgame.errors import BadInput, SimulationError
 from capgame.game.headless import HeadlessRun, RunChoices, run_level
 from capgame.game.results.schema import standing_counts
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import tr
 from capgame.levels.level import Level, has_traffic
 from capgame.levels.sections.offers import Offer
@@ -141,7 +142,9 @@ def what_if_of(state: PlaygroundState, candidates: Sequence[Candidate], selected
     level = with_unlimited_moves(replace(level, plays=()))
     choices = canonical_choices(level, RunChoices(selected.name, state.config.seed, (), selected.moves))
     what_if = WhatIf(
-        level, choices, [offer.name for offer in level.offers], level.products[0].name if level.products else ""
+        PlannedRun(level, choices),
+        [offer.name for offer in level.offers],
+        level.products[0].name if level.products else "",
     )
     what_if.select(0)  # the strategy; most of its many knobs make no difference on a given night
     return what_if
@@ -214,7 +217,7 @@ def _measurement(run: HeadlessRun) -> Measurement:
         label=run_label(run.service.config, result),
         uptime_ppm=round(result.uptime.value * WHOLE_PPM),
         correctness_ppm=round(result.truth.value * WHOLE_PPM),
-        harm=correctness_usage(run.config.level, result),
+        harm=correctness_usage(ScoredRun(run.config.level, result)),
         penalty=result.truth.spent,
         offered=result.uptime.offered,
         failed=result.uptime.offered - result.uptime.in_time,

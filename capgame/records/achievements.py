@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from capgame.game.results.schema import ProductResult, RunResult, product_results
+from capgame.game.runs import ScoredRun
 from capgame.i18n import catalogue, tr
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
@@ -27,13 +28,20 @@ from capgame.values.units import SECOND_US
 class RunEvidence:
     """A finished run and the player's history. The history includes this run."""
 
-    level: Level  # resolved for the run's night
-    result: RunResult
+    run: ScoredRun
     tries: tuple[RecentRun, ...] = ()  # this level's recent runs, ending with this one
     played: int = 1  # runs of this level
     won: int = 0
     won_with: frozenset[str] = frozenset()  # the offers that have won this level
     acts: Mapping[int, tuple[int, ...]] | None = None  # by act, the best star count of each of its levels
+
+    @property
+    def level(self) -> Level:
+        return self.run.level
+
+    @property
+    def result(self) -> RunResult:
+        return self.run.result
 
     @property
     def is_won(self) -> bool:

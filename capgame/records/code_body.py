@@ -20,8 +20,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from capgame.errors import BadInput
-from capgame.game.headless import plan_knob_values
-from capgame.game.results.schema import MoveResult, RunResult
+from capgame.game.results.schema import MoveResult
+from capgame.game.runs import ScoredRun
 from capgame.levels.level import Level
 from capgame.levels.yaml.tree import FILE_BYTES_MAX as LEVEL_BYTES_MAX
 from capgame.records.allowance import Allowance
@@ -48,12 +48,13 @@ class MalformedCode(Exception):
     """The bytes are not a valid code."""
 
 
-def write_body(result: RunResult, level: Level, went_back: bool | None = None) -> bytes:
+def write_body(run: ScoredRun, went_back: bool | None = None) -> bytes:
     """Encode a run. `went_back` says whether the player rewound; None if that is unknown."""
+    result = run.result
     strings = StringTable()
-    knobs = plan_knob_values(result, level)
+    knobs = run.plan_knobs
     stop_us = result.stopped_us
-    body = strings.write(level.id) + bytes.fromhex(level.hash) + strings.write(result.offer)
+    body = strings.write(run.loaded_level.id) + bytes.fromhex(run.loaded_level.hash) + strings.write(result.offer)
     body += strings.write(result.seed.strip()) + encode_varint(len(knobs))
     body += b"".join(strings.write(name) + strings.write(value) for name, value in knobs.items())
     body += encode_varint(len(result.moves)) + _encode_moves(result.moves, strings)
@@ -62,7 +63,7 @@ def write_body(result: RunResult, level: Level, went_back: bool | None = None) -
         REWIND_FLAGS.index(went_back) * len(OUTCOMES) + OUTCOMES.index(result.outcome)
     ) * STAR_VALUES + result.stars
     body += bytes([ending]) + encode_varint(result.score) + bytes.fromhex(result.digest)
-    return body + _embedded_level_text(level).encode()
+    return body + _embedded_level_text(run.loaded_level).encode()
 
 
 def _embedded_level_text(level: Level) -> str:

@@ -28,10 +28,10 @@ from operator import attrgetter
 from typing import NamedTuple, NoReturn
 
 from capgame.errors import BadInput, Problem, Undecided
-from capgame.game.headless import RunChoices, plan_knob_values
+from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RULES_VERSION, RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.level import Level
 from capgame.levels.schema.vocabulary import ANOMALY_NAMES, CONTRACT_NAMES
 from capgame.runtime.text_encoding import BYTE_ORDER_MARK
 from capgame.sim.moves.parser import parse_timed_move
@@ -122,11 +122,13 @@ class Replay:
         return RunChoices(self.offer, self.seed, tuple(self.knobs.items()), self.moves)
 
 
-def format_replay(result: RunResult, level: Level, went_back: bool | None = None) -> str:
+def format_replay(run: ScoredRun, went_back: bool | None = None) -> str:
     """`went_back` is None if nobody knows, as for a script's run."""
+    level = run.loaded_level
+    result = run.result
     lines = [f"{MAGIC} {REPLAY_FORMAT}", f"rules: {result.rules}", f"level: {level.id}", f"level_hash: {level.hash}"]
     lines += [f"offer: {result.offer}", f"seed: {result.seed.strip()}"]
-    lines += [f"knob: {name}={value}" for name, value in plan_knob_values(result, level).items()]
+    lines += [f"knob: {name}={value}" for name, value in run.plan_knobs.items()]
     lines += [f"move: {format_duration(move.at_us)} {move.text}" for move in result.moves]
     if (stop := result.stopped_us) is not None:
         lines.append(f"until: {format_duration(stop)}")

@@ -27,9 +27,9 @@ from typing import NamedTuple, NoReturn
 from urllib.parse import unquote
 
 from capgame.errors import BadInput, Problem, Undecided
-from capgame.game.results.schema import RULES_VERSION, RunResult
+from capgame.game.results.schema import RULES_VERSION
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
-from capgame.levels.level import Level
 from capgame.records.allowance import Allowance, CannotRead
 from capgame.records.code_body import ByteReader, MalformedCode, deflate, encode_varint, inflate, read_body, write_body
 from capgame.records.replay_file import (
@@ -77,19 +77,19 @@ class _CodeStart(NamedTuple):
     form: str
 
 
-def encode_run(result: RunResult, level: Level, went_back: bool | None = None) -> str:
+def encode_run(run: ScoredRun, went_back: bool | None = None) -> str:
     """Return a run's share code. Raises BadInput if its embedded level is too large."""
-    content = _compress(write_body(result, level, went_back))
+    content = _compress(write_body(run, went_back))
     if len(content) > CONTENT_BYTES_MAX:
         advice = tr("records.share-file")
-        raise BadInput(Problem("code", level.id, tr("records.a-small-level"), advice))
-    return encode_frame(content, result.rules)
+        raise BadInput(Problem("code", run.loaded_level.id, tr("records.a-small-level"), advice))
+    return encode_frame(content, run.result.rules)
 
 
-def encode_run_if_it_fits(result: RunResult, level: Level, went_back: bool | None = None) -> str:
+def encode_run_if_it_fits(run: ScoredRun, went_back: bool | None = None) -> str:
     """Return a run's share code, or "" if its embedded level is too large."""
     try:
-        return encode_run(result, level, went_back)
+        return encode_run(run, went_back)
     except BadInput:
         return ""
 

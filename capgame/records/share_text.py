@@ -21,7 +21,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from capgame.errors import NotVerified, sanitize
-from capgame.game.results.schema import RunResult, budget_burn_series
+from capgame.game.results.schema import budget_burn_series
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.shell_commands import command_for_recipient
 from capgame.i18n import tr, tr_lazy
@@ -52,8 +53,7 @@ _SHARE_HEADER = re.compile(
 
 
 def format_share_text(
-    result: RunResult,
-    level: Level,
+    run: ScoredRun,
     home: str = "",
     site: str = "",
     went_back: bool | None = None,
@@ -65,12 +65,14 @@ def format_share_text(
     `best_known` is the score of the night's best known play, which is mentioned if the run has reached it.
     Raises BadInput if the level is too large for a code.
     """
+    level = run.loaded_level
+    result = run.result
     uptime, truth = result.uptime, result.truth
     unserved, wrong = map(_budget_sparkline, budget_burn_series(result))
     ending = format_outcome(
         result.outcome, result.stars, result.score, went_back=bool(went_back), endings=SHARED_OUTCOME_WORDS
     )
-    code = encode_run(result, level, went_back)
+    code = encode_run(run, went_back)
     code = ShareLink(code).at(site) if site else code
     game = homepage_lines("" if site else home)
     if level.is_attack and not result.moves:

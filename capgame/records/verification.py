@@ -14,7 +14,7 @@ import os
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 from capgame.errors import BadInput, NotVerified, Problem, Undecided, shorten, with_advice
@@ -22,6 +22,7 @@ from capgame.game.headless import no_hook
 from capgame.game.puzzles import defence as attack_defence
 from capgame.game.results.comparison import first_difference
 from capgame.game.results.schema import RULES_VERSION, MoveResult, RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr
@@ -42,17 +43,9 @@ DIGEST_KEYS = ("history_digest", "digest")
 MESSAGE_DIGEST_KEYS = DIGEST_KEYS[1:]
 
 
-@dataclass(frozen=True, slots=True)
-class VerifiedRun:
-    """A replay whose claims all matched."""
-
-    level: Level  # `shipped` is False for an embedded level, whatever its id
-    result: RunResult
-
-
 def verify(
     replay: Replay, begun: SessionHook = no_hook, hooks: Sequence[tuple[int, SessionHook]] = (), *, traced: bool = True
-) -> VerifiedRun:
+) -> ScoredRun:
     """Replay a recording and compare its claims. `begun` is called when the run starts, and `hooks` at their times.
 
     Without `traced` the run is an eighth faster, and message digests are not compared.
@@ -83,7 +76,7 @@ def verify(
         more = len(differences) - DIFFERENCES_SHOWN_MAX
         shown = differences[:DIFFERENCES_SHOWN_MAX] + ([tr("records.and-more", more=more)] if more > 0 else [])
         raise NotVerified("\n  ".join([tr("records.not-verified"), *shown]), of=replay.name, gist="\n".join(shown))
-    return VerifiedRun(level, run.result)
+    return ScoredRun(level, run.result)
 
 
 def _older_rules_error(replay: Replay, today: RunResult | None = None) -> Unverified:
@@ -270,7 +263,8 @@ def _name_for_command(replay: Replay, today: RunResult) -> str:
     has_file = replay.name.endswith(REPLAY_SUFFIX) and os.path.isfile(replay.name)  # noqa: PTH113 (takes any name)
     if has_file or not today.digest:
         return shell.as_operand(replay.name)
-    return encode_run_if_it_fits(today, without_answers(load_replay_level(replay)), replay.went_back) or replay.name
+    run = ScoredRun(without_answers(load_replay_level(replay)), today)
+    return encode_run_if_it_fits(run, replay.went_back) or replay.name
 
 
 def _summarize_replay(replay: Replay) -> str:

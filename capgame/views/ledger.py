@@ -5,10 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from capgame.game.ledger.entries import LedgerTotals, LiveTotals, UpdateState
-from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
-from capgame.sim.moves import VERBS
 from capgame.sim.workloads import WORKLOADS
 from capgame.values.sequential import READ_OPERATIONS
 
@@ -53,14 +51,6 @@ def ledger_bar(totals: LedgerTotals | LiveTotals, level: Level) -> LedgerBar:
         title = tr("ledger.sales", count=sum(counts.values()))
     segments = (LedgerSegment(state, n, _label(state, n, exact=totals.exact)) for state, n in counts.items() if n)
     return LedgerBar(title, tuple(segments))
-
-
-def final_ledger_bar(result: RunResult, level: Level) -> LedgerBar | None:
-    """Return None if every update was simply kept in a level without recovery, which needs no picture."""
-    totals = result.ledger
-    has_recovery = any(verb.recovers and verb.name in level.moves.allow for verb in VERBS.values())
-    is_notable = totals.kept < totals.acknowledged or (has_recovery and totals.acknowledged)
-    return ledger_bar(totals, level) if is_notable else None
 
 
 def _label(state: UpdateState, count: int, *, exact: bool) -> str:

@@ -11,10 +11,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from capgame.game.headless import RunChoices, plan_knob_values
 from capgame.game.past import RewindableRun
 from capgame.game.results.comparison import divergence_time
 from capgame.game.results.schema import RunResult, budget_burn_series
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.game.script import TimedMoves
 from capgame.i18n import tr, tr_lazy, tr_term
@@ -120,13 +120,12 @@ def samples_from_result(result: RunResult) -> list[ScoreSample]:
 class Opponent(NamedTuple):
     """Another player's verified run, which the player races on the same night."""
 
-    level: Level
-    result: RunResult
+    run: ScoredRun
     name: str = ""  # of its player, if known
 
     @property
-    def knobs(self) -> dict[str, str]:
-        return plan_knob_values(self.result, self.level)
+    def result(self) -> RunResult:
+        return self.run.result
 
     def describe(self, *, with_design: bool) -> str:
         """Return a summary such as `won ★★★ 905`, or `won ★★★ 905 with raft 2-2-1`."""
@@ -135,18 +134,17 @@ class Opponent(NamedTuple):
         stars = format_stars(result.stars)
         if not with_design:
             return f"{ending} {stars} {result.score}"
-        design = RunChoices.of_result(result, self.level).config(self.level).design
+        design = self.run.planned.config().design
         offer = name_with_design(result.offer, design)
         return tr("console.came-with", endings=ending, stars=stars, score=result.score, offer=offer)
 
     def played_same_night(self, level: Level, night: str) -> bool:
-        return level.hash == self.level.hash and canonical_seed(night) == canonical_seed(self.result.seed)
+        return level.hash == self.run.level.hash and canonical_seed(night) == canonical_seed(self.result.seed)
 
     def race(self, *, alike: bool) -> Race:
         """Return a race against this run. `alike` means that the player uses the same plan, so only moves differ."""
         result = self.result
         done = tuple(move.line for move in result.moves_done)
-        past = RewindableRun.of(
-            self.level, replace(RunChoices.of_result(result, self.level), moves=done), result.stopped_us
-        )
+        planned = self.run.planned.with_choices(replace(self.run.choices, moves=done))
+        past = RewindableRun.of(planned, result.stopped_us)
         return Race(THEIR_RUN_NAME, samples_from_result(result), past, past.moves if alike else None)

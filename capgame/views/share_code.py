@@ -8,8 +8,8 @@ from enum import Enum
 from capgame.errors import BadInput
 from capgame.game.decisions import describe_plan
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_prose
-from capgame.levels.level import Level
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.replay_file import Replay
@@ -68,8 +68,7 @@ class CodeView:
 
 
 def own_code_view(
-    result: RunResult,
-    level: Level,
+    run: ScoredRun,
     sent: str,
     *,
     site: str = "",
@@ -82,15 +81,15 @@ def own_code_view(
     With a `site` the code becomes a link to it. `bare` shows only that link, for a player who has no shell.
     """
     try:
-        share_text = format_share_text(result, level, find_homepage(), site, went_back, best_known=best_known)
-        line = ShareLink(encode_run(result, level, went_back)).at(site) if site and bare else share_text
+        share_text = format_share_text(run, find_homepage(), site, went_back, best_known=best_known)
+        line = ShareLink(encode_run(run, went_back)).at(site) if site and bare else share_text
         sentences = (sent,)
     except BadInput as error:
         line = ""
         sentences = (str(error),)
-    if is_attack_run(level, result):
-        return CodeView(tr("puzzles.share-title"), CodeState.SHARED, sentences, attack_facts(level, result), line)
-    facts = (*result_facts(result, went_back, is_own=True), *design_facts(result, level))
+    if is_attack_run(run):
+        return CodeView(tr("puzzles.share-title"), CodeState.SHARED, sentences, attack_facts(run), line)
+    facts = (*result_facts(run.result, went_back, is_own=True), *design_facts(run))
     return CodeView(tr("shared.title"), CodeState.SHARED, sentences, facts, line)
 
 
@@ -113,23 +112,23 @@ def code_verdict_view(exit_code: int, result: RunResult | None, message: str) ->
     return CodeView(tr("shared.pasted"), state, sentences, result=result)
 
 
-def is_attack_run(level: Level, result: RunResult) -> bool:
-    return level.is_attack and not result.moves
+def is_attack_run(run: ScoredRun) -> bool:
+    return run.level.is_attack and not run.result.moves
 
 
-def attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...]:
+def attack_facts(run: ScoredRun) -> tuple[tuple[str, str], ...]:
     """Return an attack's facts. The faults come last, so that they can be hidden from a defender."""
     from capgame.game.puzzles.defence import describe_attack  # imported late to keep start-up fast
 
-    assert level.chair is not None, "an attack has the chair of its puzzle"
-    what, outcome = describe_attack(level, result)
+    assert run.level.chair is not None, "an attack has the chair of its puzzle"
+    what, outcome = describe_attack(run)
     return (
         (tr("puzzles.fact-what"), what),
-        (tr("puzzles.fact-claim"), tr_prose(level.chair.claim)),
+        (tr("puzzles.fact-claim"), tr_prose(run.level.chair.claim)),
         (tr("puzzles.fact-alone"), outcome),
         (
             tr("puzzles.fact-faults"),
-            " · ".join(f"{format_duration(fault.at)} {fault_label(fault)}" for fault in level.faults),
+            " · ".join(f"{format_duration(fault.at)} {fault_label(fault)}" for fault in run.level.faults),
         ),
     )
 
@@ -152,12 +151,12 @@ def result_facts(result: RunResult, went_back: bool | None, *, is_own: bool = Fa
     )
 
 
-def design_facts(result: RunResult, level: Level) -> tuple[tuple[str, str], ...]:
+def design_facts(run: ScoredRun) -> tuple[tuple[str, str], ...]:
     """Return how a run was played: its strategy, its settings and its moves."""
-    done = [move.display_text for move in result.moves_done]
+    done = [move.display_text for move in run.result.moves_done]
     more = [tr("screens.and-more", count=len(done) - MAX_MOVES_SHOWN)] if len(done) > MAX_MOVES_SHOWN else []
     return (
-        (tr("shared.with"), tr("shared.offer-night", offer=result.offer, seed=result.seed)),
-        *([(tr("shared.settings"), " · ".join(plan))] if (plan := describe_plan(level, result)) else []),
+        (tr("shared.with"), tr("shared.offer-night", offer=run.result.offer, seed=run.result.seed)),
+        *([(tr("shared.settings"), " · ".join(plan))] if (plan := describe_plan(run)) else []),
         (tr("screens.moves-row"), " · ".join([*done[:MAX_MOVES_SHOWN], *more]) or tr("report.none")),
     )

@@ -15,7 +15,8 @@ from statistics import median
 
 import capgame
 from capgame.analyses.outlook.answer import OutlookQuery
-from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.headless import build_move_script
+from capgame.game.runs import ScoredRun
 from capgame.runtime.pools.base import Pool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.outlooks import OutlookRequests
@@ -37,7 +38,7 @@ async def time_row(runner: OutlookRequests, query: OutlookQuery) -> float:
 
 async def measure(worker: Pool, name: str) -> None:
     level = capgame.load_level(name)
-    choices = RunChoices.of_result(capgame.run(level, play="reference"), level)
+    choices = ScoredRun(level, capgame.run(level, play="reference")).choices
     config = choices.config(level)
     at, move = build_move_script(config, choices.moves)[0]
     query = OutlookQuery(config, (), at)

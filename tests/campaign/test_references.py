@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.records.replay_file import REPLAY_SUFFIX, parse_replay
 from capgame.records.share_code import encode_run
@@ -26,7 +27,7 @@ def test_the_reference_replay_verifies(name: str) -> None:
     verified = verify(parse_replay(path.read_text(encoding="ascii"), f"saves/reference/{path.name}"))
     assert verified.result.stars == 3
     assert verified.level == find_level(name)
-    assert len(encode_run(verified.result, verified.level)) < 300
+    assert len(encode_run(ScoredRun(verified.level, verified.result))) < 300
 
 
 def test_every_reference_replay_is_of_a_shipped_level() -> None:

@@ -18,6 +18,7 @@ from capgame.game.crashes import describe_crash
 from capgame.game.headless import RunChoices
 from capgame.game.puzzles.defence import build_defence_level
 from capgame.game.results.schema import RULES_VERSION
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import using_language
 from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.loader import load_text
@@ -116,19 +117,20 @@ def played(kind="custom"):
         level = build_defence_level(puzzle, puzzle.chair.script)
     else:
         level = load_text(LEVEL, "code (embedded level)") if kind == "custom" else find_level(kind)
-    return RunChoices("", "").run(level, until_us=None if kind == "attack" else 5_000_000).result, level
+    run = RunChoices("", "").run(level, until_us=None if kind == "attack" else 5_000_000)
+    return ScoredRun(level, run.result)
 
 
 @pytest.mark.parametrize("site", ["", "https://example.org/game/"])
 @pytest.mark.parametrize("kind", ["first-cut", "custom"])
 def test_share_text_runs_and_so_do_the_commands_that_it_prints(kind, site):
-    output = paste_into_shell(format_share_text(*played(kind), "https://example.org", site))
+    output = paste_into_shell(format_share_text(played(kind), "https://example.org", site))
     assert run_commands(output) == (["try"] if kind == "custom" else ["replay", "try"])  # a long code stands once
 
 
 def test_commands_of_an_attack_run():
-    paste_into_shell(format_share_text(*played("attack")))
-    assert run_commands(capgame("replay", encode_run(*played("attack"))).stdout) == ["try"]
+    paste_into_shell(format_share_text(played("attack")))
+    assert run_commands(capgame("replay", encode_run(played("attack"))).stdout) == ["try"]
 
 
 def test_commands_of_a_week_and_its_reports_run():
@@ -139,21 +141,22 @@ def test_commands_of_a_week_and_its_reports_run():
 
 @pytest.mark.parametrize("name", ["my run.capreplay", "it's $5!.txt", "./-run.capreplay", "对局 (1).capreplay", "-"])
 def test_commands_for_a_replay_run_whatever_its_name(name):
-    text = format_replay(*played())
+    text = format_replay(played())
     Path(name).write_text(text, "utf-8")
     assert run_commands(capgame("replay", name, given=text).stdout) == ["replay", "try"]
 
 
 @pytest.mark.parametrize(("kind", "command"), [("first-cut", "run"), ("custom", "replay")])
 def test_alternative_to_a_terminal_runs(kind, command):
-    assert run_commands(capgame("try", encode_run(*played(kind))).stderr) == [command]
+    assert run_commands(capgame("try", encode_run(played(kind))).stderr) == [command]
 
 
 @pytest.mark.parametrize(("kind", "command"), [("first-cut", "play"), ("custom", "replay")])
 @pytest.mark.parametrize("form", [encode_run, format_replay])
 def test_advice_for_a_run_from_older_rules_runs(kind, command, form):
-    result, level = played(kind)
-    text = form(replace(result, rules=RULES_VERSION - 1, score=7), level)
+    run = played(kind)
+    result, level = run.result, run.loaded_level
+    text = form(ScoredRun(level, replace(result, rules=RULES_VERSION - 1, score=7)))
     assert run_commands(capgame("replay", "-", given=text).stderr) == [command]
 
 
@@ -198,20 +201,20 @@ def test_a_numbered_page_names_itself(tmp_path):
 
 
 def test_advice_for_a_missing_folder_makes_it():
-    words = "report", encode_run(*played()), "--out", "my reports/new/run.md"
+    words = "report", encode_run(played()), "--out", "my reports/new/run.md"
     subprocess.run(["sh", "-c", re.search("mkdir .*", capgame(*words).stderr)[0]], check=True)
     assert capgame(*words).returncode == 0
 
 
 def test_command_of_a_crash_report_brings_a_shared_level():
-    run = RunChoices("", "PEAR").run(played()[1], until_us=5_000_000)
+    run = RunChoices("", "PEAR").run(played().loaded_level, until_us=5_000_000)
     assert run.result.digest in paste_into_shell(f"{replay_command(run.session)} --json")
 
 
 @pytest.mark.parametrize("language", ["en", "zh_CN"])
 @pytest.mark.parametrize("kind", ["custom", "attack"])
 def test_copied_output_of_replay_adds_no_runs_and_hides_none(kind, language, monkeypatch):
-    code, other = encode_run(*played(kind)), encode_run(*played("first-cut"))
+    code, other = encode_run(played(kind)), encode_run(played("first-cut"))
     monkeypatch.setenv("CAPGAME_LANG", language)
     with using_language(language):
         output = capgame("replay", code).stdout
@@ -225,8 +228,8 @@ def test_copied_output_of_replay_adds_no_runs_and_hides_none(kind, language, mon
 
 
 def test_background_crash_on_a_shared_level_saves_a_command_and_keeps_the_notice_short(tmp_path):
-    choices, level = RunChoices("", "PEAR"), played()[1]
-    notice = save_run_crash(describe_crash(level, choices, KeyError("planted")), tmp_path)
+    choices, level = RunChoices("", "PEAR"), played().loaded_level
+    notice = save_run_crash(describe_crash(PlannedRun(level, choices), KeyError("planted")), tmp_path)
     assert ("planted" in notice, "capgame run" in notice) == (True, False)
     command = (tmp_path / CRASH_REPORT_FILE).read_text("utf-8").partition("To repeat it: ")[2].strip()
     assert choices.run(level).result.digest in paste_into_shell(f"{command} --json")
@@ -234,8 +237,9 @@ def test_background_crash_on_a_shared_level_saves_a_command_and_keeps_the_notice
 
 @pytest.mark.parametrize("kind", ["custom", "attack"])
 def test_night_of_an_old_run_that_cannot_be_replayed_opens_without_its_level_file(kind):
-    result, level = played(kind)
-    code = encode_run(replace(result, rules=RULES_VERSION - 1, offer="withdrawn", seed="PEAR"), level)
+    run = played(kind)
+    result, level = run.result, run.loaded_level
+    code = encode_run(ScoredRun(level, replace(result, rules=RULES_VERSION - 1, offer="withdrawn", seed="PEAR")))
     refusal = capgame("replay", code)
     assert (refusal.returncode, run_commands(refusal.stderr), "`try`" in refusal.stderr) == (3, [], True)
     with mock.patch("capgame.tui.app.launch.launch_game", return_value=0) as launch:
@@ -248,8 +252,9 @@ def test_night_of_an_old_run_that_cannot_be_replayed_opens_without_its_level_fil
     ("change", "notice"), [({"offer": "withdrawn"}, "no score to beat"), ({"score": 7}, "Then: stopped with 7 out of")]
 )
 def test_game_says_whose_level_it_is_and_what_became_of_an_old_score(change, notice):
-    result, level = played()
-    code = encode_run(replace(result, rules=RULES_VERSION - 1, **change), level)
+    run = played()
+    result, level = run.result, run.loaded_level
+    code = encode_run(ScoredRun(level, replace(result, rules=RULES_VERSION - 1, **change)))
 
     async def check(app):
         async with running(app):
@@ -263,7 +268,7 @@ def test_game_says_whose_level_it_is_and_what_became_of_an_old_score(change, not
 
 
 def test_advice_for_an_attack_on_a_missing_edition_opens_the_puzzle():
-    code = encode_run(*played("attack"))
+    code = encode_run(played("attack"))
     with mock.patch("capgame.game.puzzles.defence.find_edition", return_value=None):
         refusal = capgame("replay", code)
     assert (refusal.returncode, run_commands(refusal.stderr)) == (3, ["play"])

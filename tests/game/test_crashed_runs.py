@@ -14,6 +14,7 @@ from capgame.analyses.outlook.answer import OutlookQuery
 from capgame.game.config import configure_run
 from capgame.game.crashes import RunCrash
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.game.session import Session
 from capgame.levels.loader import load_file
 from capgame.runtime.pools.base import InlinePool
@@ -130,7 +131,7 @@ def test_sweep_goes_on_and_prints_a_command(path: str, options: tuple[str, str])
 def test_debrief_reports_a_background_run_and_keeps_the_others(path: str) -> None:
     level, crashes = load_file(Path(path)), []
     jobs = client_on(on_crash=crashes.append)
-    analysis = DebriefAnalysis(level, run_level(level).result, best=None, unlocked=["raft", "majority"])
+    analysis = DebriefAnalysis(ScoredRun(level, run_level(level).result), best=None, unlocked=["raft", "majority"])
     asyncio.run(analysis.load_rows(jobs))
     asyncio.run(analysis.load_account(jobs, lambda: None))
     asyncio.run(analysis.load_advice(jobs))

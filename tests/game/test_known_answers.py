@@ -3,6 +3,7 @@
 import pytest
 
 from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.records.replay_file import format_replay, parse_replay
 from capgame.records.verification import verify
@@ -41,7 +42,7 @@ def test_replicas_are_not_read_again_while_nothing_changes(level_id, name):
 def test_an_untraced_replay_still_has_its_recorded_number_of_events():
     full, background = full_and_background_runs(0)
     assert background.result.events < full.result.events
-    replay = parse_replay(format_replay(full.result, full.config.level), "replay")
+    replay = parse_replay(format_replay(ScoredRun.of(full)), "replay")
     assert verify(replay, traced=False).result.events == full.result.events
 
 

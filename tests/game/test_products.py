@@ -15,6 +15,7 @@ from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun, run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.loader import load_file, load_text
 from capgame.records.replay_file import format_replay
@@ -164,7 +165,7 @@ def test_invalid_product_choice_is_rejected(choice: dict[str, object], complaint
 
 @pytest.mark.slow
 def test_text_report_lists_every_product() -> None:
-    page = QuotableText(debrief_text(played().result, LEVEL, DebriefSummary(Account())))
+    page = QuotableText(debrief_text(ScoredRun(LEVEL, played().result), DebriefSummary(Account())))
     prices, bank = played().result.products
     assert (
         quote(
@@ -200,7 +201,7 @@ def test_replay_and_share_code_with_several_products_verify(spell: Callable[...,
 def test_a_replay_of_locks_verifies() -> None:
     locks = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")
     run = run_level(locks, strategy="fenced", moves=["4s tune ttl 9s"], until_us=9_000_000)
-    for text in (format_replay(run.result, locks), encode_run(run.result, locks)):
+    for text in (format_replay(ScoredRun(locks, run.result)), encode_run(ScoredRun(locks, run.result))):
         assert verify(read_first_recording(text, "mine")).result == run.result
 
 

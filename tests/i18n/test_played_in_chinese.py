@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import PSEUDO_LANGUAGE, current_language, punctuate, set_language, tr, tr_reason, using_language
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
@@ -50,7 +51,7 @@ def test_share_code_is_the_same_in_every_language() -> None:
     def code(language: str) -> str:
         with using_language(language):
             level = find_level("first-cut")
-            return encode_run(run_level(level, moves=("1s route eu n1", "16s route eu n1")).result, level)
+            return encode_run(ScoredRun(level, run_level(level, moves=("1s route eu n1", "16s route eu n1")).result))
 
     assert code("en") == code(ZH)
 

@@ -4,6 +4,7 @@ import pytest
 
 from capgame.analyses.known_plays import best_known_play
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.tui.debrief.analysis import DebriefAnalysis
@@ -31,7 +32,7 @@ UNKNOWN = "★★★ needs 999, which no known play reaches on this night."
 async def analyse(level, offer, *, unlocked=None, **how):
     result = run_level(level, strategy=offer, **how).result
     unlocked = unlocked or [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(level, result, best=None, unlocked=unlocked)
+    analysis = DebriefAnalysis(ScoredRun(level, result), best=None, unlocked=unlocked)
     await analysis.load_rows(INLINE)
     return analysis
 

@@ -8,6 +8,7 @@ from capgame.analyses.measuring import measure_refunding_play
 from capgame.analyses.reruns import forking
 from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.levels.loader import load_text
 
 LEVEL = load_text("""
@@ -34,7 +35,7 @@ def test_both_points_have_the_figures_of_whole_runs(monkeypatch, first_move, can
     without_refund = replace(play, moves=(first_move,)).run(LEVEL).result
     assert with_refund.history_digest != without_refund.history_digest
 
-    point = finish(measure_refunding_play(LEVEL, play, ""))
+    point = finish(measure_refunding_play(PlannedRun(LEVEL, play), ""))
     assert (point.result.history_digest, point.score) == (with_refund.history_digest, with_refund.score)
     if can_fork:
         branch = point.without_refund
@@ -47,6 +48,6 @@ def test_both_points_have_the_figures_of_whole_runs(monkeypatch, first_move, can
 def test_a_refund_at_the_start_or_long_before_the_end_gets_no_branch(refund, duration_s):
     level = load_text(LEVEL.source.replace("duration: 12s", f"duration: {duration_s}s"))
     play = RunChoices("crdt", "KIWI", (), (refund,))
-    point = finish(measure_refunding_play(level, play, ""))
+    point = finish(measure_refunding_play(PlannedRun(level, play), ""))
     assert point.without_refund is None
     assert point.result.history_digest == play.run(level).result.history_digest

@@ -7,6 +7,7 @@ import pytest
 
 from capgame.errors import BadInput, list_choices
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -162,6 +163,6 @@ def test_a_playtest_can_name_the_offers_of_several_products(tmp_path):
 def test_replay_verifies_although_its_level_has_a_now_invalid_claim():
     level = load_text(LEVEL.source)
     result = run_level(level, until_us=1_000_000).result
-    text = replay_file.format_replay(result, level).replace("outcome is lost", "outcome is not lose")
+    text = replay_file.format_replay(ScoredRun(level, result)).replace("outcome is lost", "outcome is not lose")
     assert "outcome is not lose" in text
     assert verify(replay_file.parse_replay(text, "old")).result.digest == result.digest

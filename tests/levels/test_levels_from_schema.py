@@ -187,7 +187,7 @@ def check(seed):
     for offer in level.offers:
         run = run_level(level, strategy=offer.name)
         assert run.result.outcome in ("won", "lost")
-        summary = summarize_run(level, run, advice="")
+        summary = summarize_run(run, advice="")
     assert float(summary.account.total(Meter.UPTIME)) == pytest.approx(run.result.uptime.spent)
     assert text_report(run, summary)
     return refused

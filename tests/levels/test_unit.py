@@ -14,6 +14,7 @@ from capgame.api.runs import run as run_with_api
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import LevelWords, tr, tr_prose, using_language, using_level_words
 from capgame.i18n.catalogues import unit_messages
 from capgame.levels.loader import load_text
@@ -292,7 +293,7 @@ def test_register_is_told_with_the_levels_thing(keys, words, tmp_path):
 def test_omitted_items_are_counted_in_the_unit():
     level = load(HOTEL)
     run = run_level(level)
-    text = " ".join(item_lines(level, run.result, account_of(run), max_items=0))
+    text = " ".join(item_lines(ScoredRun(level, run.result), account_of(run), max_items=0))
     assert re.search(r"more items? holds? .*room", text)
 
 
@@ -308,7 +309,7 @@ def test_customer_is_named_by_region_and_not_by_session():
     item = account_of(run).items[0]
     assert run.result.anomalies[0].sentence.startswith("eu-west-11 listed e0")
     for describe in (describe_first_case, illustrate_item):
-        assert "A customer in EU-WEST-1 saw an outdated list" in describe(level, run.result, item)
+        assert "A customer in EU-WEST-1 saw an outdated list" in describe(ScoredRun.of(run), item)
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from capgame.analyses.account.investigation import observed_account
-from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.values.units import SECOND_US
 from capgame.views.case.product_run import ProductRun
 from capgame.views.case.selection import cases_of_item
@@ -38,7 +38,7 @@ def _record_flights(level, run):
         for link in session.services[0].cluster.network.links.values():
             link.watcher = flights.append
 
-    RunChoices.of_result(run.result, level).run(level, traced=False, hooks=[(0, watch)])
+    ScoredRun(level, run.result).choices.run(level, traced=False, hooks=[(0, watch)])
     return flights
 
 

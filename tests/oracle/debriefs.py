@@ -10,7 +10,7 @@ from capgame.analyses.account import reasons
 from capgame.analyses.account.investigation import observed_account
 from capgame.analyses.cap_labels import run_label
 from capgame.checkers.history.operation import OK
-from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.render.report.summary import summarize_run
 from capgame.strategies.cap import CapLabel
 from capgame.values.seed import canonical_seed
@@ -49,12 +49,12 @@ MESSAGES = {
 def check_ending(level, run, report):
     """Check what needs no replay."""
     night = Night(level, run)
-    _check_lines(describe_ending(level, run.result).sentence, night, report)
+    _check_lines(describe_ending(ScoredRun(level, run.result)).sentence, night, report)
     _check_observations(observed_account(run), night, report)
 
 
 def check_debrief(level, run, report):
-    summary = summarize_run(level, run)
+    summary = summarize_run(run)
     night = Night(level, run)
     check_account(summary.account, night, report)
     _check_lines(join_statements(summary.advice, summary.luck), night, report)
@@ -68,7 +68,7 @@ def check_account(account, night, report):
     """Check the sums and reasons of all items, the causes of those that a result shows, and their first mechanism."""
     _check_observations(account, night, report)
     check_reasons(account, night, report)
-    shown = leading_items(result_items(night.level, night.result, account))
+    shown = leading_items(result_items(ScoredRun(night.level, night.result), account))
     for view in shown:
         if check := CAUSE_CHECKS.get(view.item.basis):
             report.add(f"cause: {view.item.basis.name.lower()}", view.text, check(view.item, night))
@@ -79,7 +79,7 @@ def check_account(account, night, report):
 
 def check_reasons(account, night, report):
     """Check what every item's reason says of its nodes, and each mention of the theorem, in a watched replay."""
-    for view in result_items(night.level, night.result, account):
+    for view in result_items(ScoredRun(night.level, night.result), account):
         item = view.item
         if item.reason:
             check = did_as_said if item.anomalies else failed_as_said
@@ -90,7 +90,7 @@ def check_reasons(account, night, report):
 
 
 def _check_observations(account, night, report):
-    views = result_items(night.level, night.result, account)
+    views = result_items(ScoredRun(night.level, night.result), account)
     report.add("sums", "; ".join(view.harm for view in views), adds_up(account, night))
     for view in views:
         item = view.item
@@ -116,7 +116,7 @@ def _check_lines(lines, night, report):
 class Night:
     def __init__(self, level, run):
         self.level, self.run, self.result = level, run, run.result
-        self.choices = RunChoices.of_result(run.result, level)
+        self.choices = ScoredRun(level, run.result).choices
         self._replays = {}
 
     @cached_property
@@ -175,7 +175,7 @@ def _strict_charges(level, run, service):
         return service.judge.charges
     products = tuple(replace(each, score=replace(each.score, model="linearizable")) for each in level.products)
     strict = replace(level, score=replace(level.score, model="linearizable"), products=products)
-    again = RunChoices.of_result(run.result, level).run(strict, traced=False)
+    again = ScoredRun(level, run.result).choices.run(strict, traced=False)
     return Truth(again.judged).service(service.name).judge.charges
 
 

@@ -15,6 +15,7 @@ from capgame.analyses.account.investigation import account_of
 from capgame.analyses.reruns.trials import trial_of_play
 from capgame.authoring.lint.variations import play_per_cause, reference_play
 from capgame.game.headless import HeadlessRun
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.views.debrief.notes import result_items
 from tests.oracle.accounts import count_gone, list_harms
@@ -49,6 +50,6 @@ def _examine(name: str, move: str, night: Night, reference: HeadlessRun) -> Omis
     account = account_of(night.run)
     report = Report()
     check_account(account, night, report)
-    view = result_items(night.level, night.result, account)[0]
+    view = result_items(ScoredRun(night.level, night.result), account)[0]
     gone = max(count_gone(view.item, night, list_harms(reference.judged)))
     return Omission(name, move, view.text, 2 * gone > view.item.count, [str(finding) for finding in report.findings])

@@ -296,8 +296,9 @@ def test_a_cp_label_on_a_stale_read_is_caught(monkeypatch):
 def test_advice_with_a_score_that_its_play_does_not_get_is_caught(monkeypatch):
     play_point = measuring.play_point
 
-    def with_best_score(level, result, product):
-        return play_point(level, replace(result, score=999, stars=3), product)
+    def with_best_score(run, product):
+        result = replace(run.result, score=999, stars=3)
+        return play_point(replace(run, result=result), product)
 
     monkeypatch.setattr(measuring, "play_point", with_best_score)
     assert "RivalScore" in check_case("sloppy")

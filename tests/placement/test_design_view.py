@@ -4,6 +4,7 @@ import pytest
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.layouts import night_before_placement
 from capgame.render.briefing.design_map import DesignCursor, draw_design_map
 from capgame.render.canvas import Canvas
@@ -108,7 +109,9 @@ def test_a_draft_keeps_its_total_and_the_limits():
 def test_a_cut_keeps_the_name_that_the_forecast_gave_it(counts, cut):
     level = open_level(faults=[{"at": "1s", "cut": cut}])
     result = run_level(level, knobs={"place": place(counts)}, until_us=2_000_000).result
-    assert all(span.label.startswith("ASIA cut off") for span in debrief_view(result, level, None, None).faults)
+    assert all(
+        span.label.startswith("ASIA cut off") for span in debrief_view(ScoredRun(level, result), None, None).faults
+    )
 
 
 def test_adding_a_machine_spares_the_regions_that_the_player_has_filled():

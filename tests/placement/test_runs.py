@@ -13,6 +13,7 @@ from capgame.analyses.reruns.inline import run_inline
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.records.share_code import encode_run
 from capgame.render.report.summary import summarize_run
@@ -76,7 +77,7 @@ def test_the_debrief_describes_the_placed_cluster_and_not_the_starting_one():
 
     def describe(level, **knobs):
         run = run_level(level, knobs=knobs)
-        view = debrief_view(run.result, level, None, None, account=summarize_run(level, run, "").account)
+        view = debrief_view(ScoredRun(level, run.result), None, None, account=summarize_run(run, "").account)
         return view.faults, [item.text for item in view.items]
 
     assert describe(open_level((4, 1, 0), **keys), place="asia:1 us:4") == describe(fixed_level((1, 0, 4), **keys))
@@ -184,7 +185,7 @@ def test_codes_verify_and_diff_and_sweep_name_the_placements():
     level = find_level("moving-day")
     texts = ["west:0 mid:0 east:3", "west:1 mid:0 east:2"]
     results = [run_level(level, strategy="escrow", knobs={"place": text}).result for text in texts]
-    codes = [encode_run(result, level) for result in results]
+    codes = [encode_run(ScoredRun(level, result)) for result in results]
     assert [command("replay", code).returncode for code in codes] == [0, 0]
     difference = command("diff", *codes).stdout
     assert all(text in difference for text in texts)

@@ -6,6 +6,7 @@ import pytest
 
 from capgame.analyses.what_if import DecisionKind, WhatIf
 from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.i18n import set_language, tr
 from capgame.levels.catalogue import find_level
 from capgame.sim.moves.parser import parse_immediate_move
@@ -165,7 +166,7 @@ async def test_a_kept_move_is_marked_when_its_node_has_changed_region(tmp_path):
 
 def test_the_what_if_moves_one_machine_and_says_where_a_moves_node_went():
     level = open_level((1, 1, 1), {"max": {"asia": 1}}, moves={"allow": ["freeze"]})
-    what_if = WhatIf(level, design("crdt", "asia:1 eu:0 us:2", "3s freeze n2"), ["crdt"])
+    what_if = WhatIf(PlannedRun(level, design("crdt", "asia:1 eu:0 us:2", "3s freeze n2")), ["crdt"])
     assert what_if.decision.kind is DecisionKind.PLACEMENT
     notes = {}
     for position, stop in enumerate(what_if.stops):

@@ -9,6 +9,7 @@ import pytest
 from capgame.analyses.reruns.jobs import job
 from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from tests.support.workers import client_on
 
@@ -23,7 +24,8 @@ async def test_the_example_gives_a_screen_and_a_command_the_score_of_the_idle_ru
     expected = run_level(level, strategy="crdt").result.score
     assert expected != result.score
 
+    run = ScoredRun(level, result)
     names = {"job": job}
-    exec(f"{module}\nasync def load(self, level, result):\n    {call}    return score", names)
-    assert await names["load"](SimpleNamespace(jobs=client_on()), level, result) == expected
-    assert finish(names["score_without_moves"](level, result)) == expected
+    exec(f"{module}\nasync def load(self, run):\n    {call}    return score", names)
+    assert await names["load"](SimpleNamespace(jobs=client_on()), run) == expected
+    assert finish(names["score_without_moves"](run)) == expected

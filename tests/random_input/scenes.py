@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from capgame.game.runs import ScoredRun
 from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.loader import load_text
 from capgame.levels.template import new_level_text
@@ -94,7 +95,7 @@ COMMANDS = {
 
 
 def share_code():
-    return encode_run(idle_result(), FIRST_CUT)
+    return encode_run(ScoredRun(FIRST_CUT, idle_result()))
 
 
 async def open_scene(player, screen, *steps):

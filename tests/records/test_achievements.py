@@ -9,6 +9,7 @@ import pytest
 
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.sections.plays import Play
@@ -44,7 +45,7 @@ def ended(*moves: str, won: bool = True, stars: int = 2, served: int = 950, wron
 def run(level: Any = ROOMS, /, *moves: str, **more: Any) -> RunEvidence:
     about = {name: more.pop(name) for name in ("tries", "played", "won_before", "won_with", "acts") if name in more}
     about["won"] = about.pop("won_before", 1)
-    return RunEvidence(level, ended(*moves, **more), **about)
+    return RunEvidence(ScoredRun(level, ended(*moves, **more)), **about)
 
 
 def nights(*stars: int, names: str = "ABCDEFGH") -> tuple[RecentRun, ...]:
@@ -53,7 +54,7 @@ def nights(*stars: int, names: str = "ABCDEFGH") -> tuple[RecentRun, ...]:
 
 ALL, SOME, NONE = (3, 3, 3), (3, 1, 0), (0, 0, 0)
 CASES = {  # by deed: a run that did it, and one that did not quite
-    "no-move": (run(DISK, "38s repair n5"), run(DISK, "37s repair n5")),
+    "no-move": (run(DISK, "38s repair n5", seed=DISK.seed), run(DISK, "37s repair n5", seed=DISK.seed)),
     "one-move": (run(ROOMS, "20s promote n2", stars=3), run(ROOMS, "20s promote n2", "21s route north n2", stars=3)),
     "under-par": (run(ROOMS, "20s promote n2", stars=3), run(ROOMS, "20s promote n2", "21s freeze n1", stars=3)),
     "minority": (run(served=980), run(served=960)),
@@ -98,9 +99,9 @@ def test_lost_run_earns_no_achievement_that_needs_a_win() -> None:
 def test_under_par_needs_fewer_moves_than_the_reference() -> None:
     play = next(play for play in ROOMS.plays if play.name == "reference")
     result = run_level(ROOMS, strategy=play.strategy, moves=play.moves).result
-    assert new_achievements(RunEvidence(ROOMS, result, won=1)) == ()
+    assert new_achievements(RunEvidence(ScoredRun(ROOMS, result), won=1)) == ()
     harder = replace(ROOMS, plays=(Play("reference", moves=("1s a", "2s b", "3s c")),))
-    assert [deed.id for deed in new_achievements(RunEvidence(harder, result, won=1))] == ["under-par"]
+    assert [deed.id for deed in new_achievements(RunEvidence(ScoredRun(harder, result), won=1))] == ["under-par"]
 
 
 def test_unearned_achievements_are_hinted_or_hidden() -> None:

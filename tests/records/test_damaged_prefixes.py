@@ -7,6 +7,7 @@ from urllib.parse import quote as percent_encode
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.records.links import parse_link_fragment
 from capgame.records.share_code import (
@@ -28,7 +29,7 @@ PREFIXES = ["cap1%3A", "cap1%3a", "cap1%253A", "cap1：", "CAP1：", "cap1%EF%BC
 
 @pytest.fixture(scope="module")
 def code():
-    return encode_run(run_level(LEVEL, moves=["10ms route eu n1"], until_us=20_000).result, LEVEL)
+    return encode_run(ScoredRun(LEVEL, run_level(LEVEL, moves=["10ms route eu n1"], until_us=20_000).result))
 
 
 @pytest.fixture(scope="module")

@@ -12,6 +12,7 @@ from capgame.game.headless import run_level
 from capgame.game.puzzles.attempt import check_scored
 from capgame.game.puzzles.defence import build_defence_level
 from capgame.game.results.schema import RULES_VERSION
+from capgame.game.runs import ScoredRun
 from capgame.levels.answers import without_answers
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.loader import load_text
@@ -151,7 +152,7 @@ def test_a_playground_is_shared_without_the_answers_of_the_level_that_it_came_fr
 def test_an_attack_on_somebodys_own_puzzle_is_shared_without_its_comments():
     puzzle = load_text(f"# secret\n{find_level('confirmed').source}".replace("id: confirmed", "id: mine"))
     attacked = build_defence_level(puzzle, [Fault(1_000_000, FaultKind.CRASH, "n1", 1_000_000)])
-    assert spoilers_shared(encode_run(run_level(attacked).result, attacked)) == []
+    assert spoilers_shared(encode_run(ScoredRun(attacked, run_level(attacked).result))) == []
 
 
 def test_a_puzzle_is_shared_without_its_scripts_and_can_still_be_scored():
@@ -200,7 +201,7 @@ async def test_the_share_screen_hides_the_answers_until_the_author_adds_them(tmp
     monkeypatch.chdir(tmp_path)
     result = run_level(LEVEL).result
     async with playing(tmp_path / "saves", size=(80, 24)) as player:
-        screen = share_screen(LEVEL, result)
+        screen = share_screen(ScoredRun(LEVEL, result))
         await player.app.push_screen(screen)
         await player.until(lambda: "without its plays" in player.text and "cap1:" in player.text)
         assert spoilers_in(level_in_code(screen.view.line)) == []

@@ -6,6 +6,7 @@ import pytest
 
 from capgame.cli.commands import play
 from capgame.errors import BadInput
+from capgame.game.runs import ScoredRun
 from capgame.records.links import ShareLink, find_link_fragment, parse_link_fragment
 from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
@@ -66,14 +67,14 @@ def test_invalid_link_is_rejected_with_a_printable_error(fragment: str, expected
 
 @pytest.mark.slow
 def test_share_text_with_a_link_has_its_claims_verified() -> None:
-    text = format_share_text(idle_result(), FIRST_CUT, "https://example.org/source", SITE)
+    text = format_share_text(ScoredRun(FIRST_CUT, idle_result()), "https://example.org/source", SITE)
     assert text.splitlines()[-1].startswith(f"capgame replay {SITE}#cap1:")
     assert capgame("replay", text).returncode == capgame("replay", "-", given=text.splitlines()[-1]).returncode == 0
     assert capgame("replay", text.replace("lost", "won")).returncode == 1
 
 
 def test_url_is_not_taken_for_the_sender_name() -> None:
-    link = ShareLink(encode_run(idle_result(), FIRST_CUT)).at(SITE)
+    link = ShareLink(encode_run(ScoredRun(FIRST_CUT, idle_result()))).at(SITE)
     assert [one.sender for one in extract_recordings(f"{link}\n\nBob {link}\nAda: {link}", "chat")] == [
         "",
         "Bob",

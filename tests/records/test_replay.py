@@ -11,6 +11,7 @@ import pytest
 from capgame.errors import BadInput, NotVerified, Undecided
 from capgame.game.headless import HeadlessRun, run_level
 from capgame.game.results.schema import RULES_VERSION
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -32,7 +33,7 @@ def run() -> HeadlessRun:
 
 @pytest.fixture(scope="module")
 def text(run: HeadlessRun) -> str:
-    return format_replay(run.result, run.config.level)
+    return format_replay(ScoredRun.of(run))
 
 
 def changed(text: str, pattern: str, by: str) -> str:
@@ -65,7 +66,7 @@ def test_replay_round_trips(run: HeadlessRun, text: str) -> None:
 def test_stopped_run_is_verified_up_to_where_it_stopped() -> None:
     level = find_level("first-cut")
     stopped = run_level(level, moves=["13s route eu n1"], until_us=20_500_001)
-    read = parse_replay(format_replay(stopped.result, level), "mine")
+    read = parse_replay(format_replay(ScoredRun(level, stopped.result)), "mine")
     assert read.until_us == 20_500_001
     assert verify(read).result.outcome == "pending"
 
@@ -73,7 +74,7 @@ def test_stopped_run_is_verified_up_to_where_it_stopped() -> None:
 def test_move_after_the_end_of_a_stopped_run_fails_verification() -> None:
     """No digest covers it, so it would pass as played."""
     stopped = run_level(find_level("first-cut"), until_us=5_000_000)
-    text = format_replay(stopped.result, stopped.config.level).replace("until:", "move: 40s route eu n1\nuntil:")
+    text = format_replay(ScoredRun.of(stopped)).replace("until:", "move: 40s route eu n1\nuntil:")
     with pytest.raises(NotVerified, match=quote("records.move-differs", move="40s route eu n1").pattern):
         verify(parse_replay(text, "mine"))
 
@@ -83,7 +84,7 @@ def test_replay_with_refused_moves_verifies() -> None:
     moves = [f"{second}s route us n{1 + second % 2}" for second in range(15, 21)]
     spent = run_level(level, moves=moves)
     assert [move.result for move in spent.result.moves].count("refused") == 3
-    assert verify(parse_replay(format_replay(spent.result, level), "mine")).result == spent.result
+    assert verify(parse_replay(format_replay(ScoredRun(level, spent.result)), "mine")).result == spent.result
 
 
 # ── what was changed afterwards
@@ -100,7 +101,7 @@ def test_changed_claim_is_reported_with_the_true_value(run: HeadlessRun, text: s
 @pytest.mark.slow
 def test_loss_claimed_as_a_win_fails_verification() -> None:
     lost = run_level(find_level("first-cut"))
-    lie = changed(format_replay(lost.result, lost.config.level), "outcome: ", "outcome: won")
+    lie = changed(format_replay(ScoredRun.of(lost)), "outcome: ", "outcome: won")
     with pytest.raises(
         NotVerified, match=quote("records.claim-differs", key="outcome", claimed="won", found="lost").pattern
     ):
@@ -110,7 +111,7 @@ def test_loss_claimed_as_a_win_fails_verification() -> None:
 def test_omitted_anomaly_count_fails_verification() -> None:
     liar = run_level(find_level("first-cut"), strategy="pb-async")
     stale = liar.result.counts["stale-read"]
-    text = re.sub(r"counts\..*\n", "", format_replay(liar.result, liar.config.level))
+    text = re.sub(r"counts\..*\n", "", format_replay(ScoredRun.of(liar)))
     with pytest.raises(
         NotVerified,
         match=quote("records.claim-differs", key="counts.stale-read", claimed="nothing", found=stale).pattern,
@@ -185,7 +186,7 @@ def own(by: tuple[str, str] = ("KIWI", "MANGO")) -> HeadlessRun:
 def test_replay_embeds_a_custom_level() -> None:
     """It verifies anywhere, and isn't taken for the shipped level."""
     played = own()
-    verified = verify(parse_replay(format_replay(played.result, played.config.level), "mine"))
+    verified = verify(parse_replay(format_replay(ScoredRun.of(played)), "mine"))
     assert verified.result == played.result
     assert not verified.level.shipped
 
@@ -194,7 +195,7 @@ def test_replay_embeds_a_custom_level() -> None:
 def test_embedded_level_with_changed_rules_fails_verification() -> None:
     """Changing its prose doesn't change the hash."""
     played = own()
-    text = format_replay(played.result, played.config.level)
+    text = format_replay(ScoredRun.of(played))
     with pytest.raises(NotVerified, match=quote("records.other-level").pattern):
         verify(parse_replay(text.replace("|deadline: 400ms", "|deadline: 900ms"), "mine"))
     assert verify(parse_replay(text.replace("|title: The First Cut", "|title: Der erste Schnitt"), "mine"))
@@ -202,14 +203,14 @@ def test_embedded_level_with_changed_rules_fails_verification() -> None:
 
 def test_embedded_level_with_a_different_id_fails_verification() -> None:
     played = own()
-    text = format_replay(played.result, played.config.level).replace("level: first-cut", "level: harbour")
+    text = format_replay(ScoredRun.of(played)).replace("level: first-cut", "level: harbour")
     with pytest.raises(NotVerified, match=quote("records.brings-other", level="harbour", id="first-cut").pattern):
         verify(parse_replay(text, "mine"))
 
 
 def test_invalid_embedded_level_is_bad_input() -> None:
     played = own()
-    text = format_replay(played.result, played.config.level).replace("|deadline: 400ms", "|deadline: soon")
+    text = format_replay(ScoredRun.of(played)).replace("|deadline: 400ms", "|deadline: soon")
     with refusal(quote("records.its-level", name="mine") + ":…:…: deadline: 'soon'"):
         verify(parse_replay(text, "mine"))
 
@@ -239,7 +240,9 @@ def test_replay_from_older_rules_verifies_or_is_unverified(run: HeadlessRun, tex
         verify(parse_replay(changed(older, "score: ", "score: 31"), "mine"))
     with pytest.raises(Unverified, match=quote("records.came", stars="2.5").pattern):
         verify(parse_replay(changed(older, "stars: ", "stars: 2.5"), "mine"))
-    own_level = changed(format_replay(own().result, own().config.level), "rules: ", f"rules: {RULES_VERSION - 1}")
+    own_level = changed(
+        format_replay(ScoredRun(own().config.level, own().result)), "rules: ", f"rules: {RULES_VERSION - 1}"
+    )
     with pytest.raises(NotVerified, match=quote("records.other-level").pattern):
         verify(parse_replay(own_level.replace("|deadline: 400ms", "|deadline: 900ms"), "mine"))
 
@@ -345,7 +348,7 @@ def test_bad_line_is_reported_with_its_number(text: str, old: str, new: str, say
 
 def test_crlf_line_endings_are_accepted(text: str) -> None:
     played = own()
-    for sent in (text, format_replay(played.result, played.config.level)):
+    for sent in (text, format_replay(ScoredRun.of(played))):
         assert verify(parse_replay(sent.replace("\n", "\r\n"), "mine"))
 
 

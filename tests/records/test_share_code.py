@@ -15,6 +15,7 @@ from hypothesis import strategies as st
 from capgame.errors import BadInput, NotVerified, Undecided
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RULES_VERSION, MoveResult, RunResult
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.records import share_code as codes
 from capgame.records.code_body import encode_varint, write_body
@@ -41,7 +42,7 @@ def result() -> RunResult:
 
 @pytest.fixture(scope="module")
 def code(result: RunResult) -> str:
-    return encode_run(result, FIRST)
+    return encode_run(ScoredRun(FIRST, result))
 
 
 @pytest.fixture(scope="module")
@@ -80,7 +81,7 @@ def test_code_embeds_a_custom_level(code: str) -> None:
     """The recipient needs no file, and the level is marked as not shipped."""
     own = replace(FIRST, shipped=False, source=FIRST.source.replace("The First Cut", "La Première Coupure"))
     played = run_level(own, until_us=20_000)
-    sent = encode_run(played.result, own)
+    sent = encode_run(ScoredRun(own, played.result))
     assert len(sent) < 3_000
     verified = verify(decode_run(sent))
     assert not verified.level.shipped
@@ -90,11 +91,11 @@ def test_code_embeds_a_custom_level(code: str) -> None:
 def test_oversized_custom_level_is_rejected_with_advice_to_share_a_file(blink: RunResult) -> None:
     noise = random.Random(1).randbytes(codes.CONTENT_BYTES_MAX).hex()
     with refusal("records.share-file"):
-        encode_run(blink, replace(FIRST, shipped=False, source=f"# {noise}"))
+        encode_run(ScoredRun(replace(FIRST, shipped=False, source=f"# {noise}"), blink))
 
 
 def test_stopped_run_is_verified_up_to_where_it_stopped(blink: RunResult) -> None:
-    replayed = decode_run(encode_run(blink, FIRST))
+    replayed = decode_run(encode_run(ScoredRun(FIRST, blink)))
     assert replayed.until_us == 20_000
     assert verify(replayed).result.outcome == "pending"
 
@@ -121,7 +122,7 @@ def test_code_round_trips(
         offer=offer, seed=seed, knobs=knobs | {"heartbeat": "never said"}, moves=moves, outcome=outcome, stars=stars,
         score=score, digest=digest.hex(), virtual_s=at / 1_000_000,
     )  # fmt: skip
-    found = decode_run(encode_run(run, level))
+    found = decode_run(encode_run(ScoredRun(level, run)))
     assert (found.level, found.level_hash, found.offer, found.seed) == (level.id, level.hash, offer, seed)
     assert found.moves == tuple(move.line for move in run.moves)
     assert found.knobs == knobs
@@ -208,12 +209,12 @@ def test_forged_code_with_a_valid_checksum_fails_verification(
     lost: RunResult, change: dict[str, Any], says: str
 ) -> None:
     with pytest.raises(NotVerified, match=says):
-        verify(decode_run(encode_run(replace(lost, **change), FIRST)))
+        verify(decode_run(encode_run(ScoredRun(FIRST, replace(lost, **change)))))
 
 
 def test_code_for_an_unknown_edition_is_unverified(result: RunResult) -> None:
     with pytest.raises(Unverified, match=quote("records.other-edition", level="first-cut").pattern):
-        verify(decode_run(encode_run(result, replace(FIRST, hash="0" * 16))))
+        verify(decode_run(encode_run(ScoredRun(replace(FIRST, hash="0" * 16), result))))
 
 
 @pytest.mark.parametrize(
@@ -231,13 +232,13 @@ def test_code_for_an_unknown_edition_is_unverified(result: RunResult) -> None:
 )
 def test_code_with_an_invalid_seed_or_move_is_bad_input(blink: RunResult, change: dict[str, Any], says: str) -> None:
     with pytest.raises(BadInput, match=says):
-        verify(decode_run(encode_run(replace(blink, **change), FIRST)))
+        verify(decode_run(encode_run(ScoredRun(FIRST, replace(blink, **change)))))
 
 
 def test_level_id_in_a_code_cannot_be_a_path(blink: RunResult) -> None:
     """A code must not choose which files are opened."""
     assert "level: " + is_not("../first-cut.yaml", "records.a-level-id") in bad(
-        encode_run(blink, replace(FIRST, id="../first-cut.yaml"))
+        encode_run(ScoredRun(replace(FIRST, id="../first-cut.yaml"), blink))
     )
 
 
@@ -261,7 +262,7 @@ def test_arbitrary_text_raises_a_user_error(text: str) -> None:
 @given(data=st.data())
 def test_mutated_body_with_a_valid_checksum_is_rejected_or_verified(blink: RunResult, data: st.DataObject) -> None:
     level = replace(FIRST, shipped=data.draw(st.booleans()))
-    body = bytearray(write_body(blink, level))
+    body = bytearray(write_body(ScoredRun(level, blink)))
     for _ in range(data.draw(st.integers(1, 3))):
         at = data.draw(st.integers(0, len(body) - 1))
         body[at : at + data.draw(st.integers(0, 2))] = data.draw(st.binary(max_size=2))
@@ -278,7 +279,10 @@ def test_mutated_body_with_a_valid_checksum_is_rejected_or_verified(blink: RunRe
 
 def test_replay_file_and_code_decode_to_the_same_run(result: RunResult, code: str) -> None:
     """The file makes more claims than the code."""
-    file, line = read_first_recording(format_replay(result, FIRST), "mine"), read_first_recording(f"`{code}`\n", "mine")
+    file, line = (
+        read_first_recording(format_replay(ScoredRun(FIRST, result)), "mine"),
+        read_first_recording(f"`{code}`\n", "mine"),
+    )
     assert (file.whole, line.whole) == (True, False)
     assert (file.moves, file.seed, file.knobs) == (line.moves, line.seed, line.knobs)
     assert line.claims == {key: value for key, value in claims_of_result(result).items() if key in KEPT}
@@ -286,4 +290,4 @@ def test_replay_file_and_code_decode_to_the_same_run(result: RunResult, code: st
 
 def test_replay_whose_level_contains_a_code_is_read_as_a_file(blink: RunResult, code: str) -> None:
     own = replace(FIRST, shipped=False, source=f"# {code}\n{FIRST.source}")
-    assert read_first_recording(format_replay(blink, own), "mine").whole
+    assert read_first_recording(format_replay(ScoredRun(own, blink)), "mine").whole

@@ -10,6 +10,7 @@ from typing import Any
 from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.items import Account, Basis
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import compute_points, compute_score
 from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.rules import Debrief, ScoreRules
@@ -152,7 +153,7 @@ def account(of: RunResult) -> Account:
 
 def report(of: RunResult, best: int | None = None, unlocked: tuple[str, ...] | None = None) -> DebriefView:
     best_win = None if best is None else WinScore(of.stars, best)
-    return debrief_view(of, LEVEL, best_win, unlocked, account=account(of))
+    return debrief_view(ScoredRun(LEVEL, of), best_win, unlocked, account=account(of))
 
 
 REPORTS = {

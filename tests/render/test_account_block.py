@@ -7,6 +7,7 @@ import pytest
 
 from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.items import Account, Basis
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.render.debrief.account import draw_account
 from capgame.render.glyphs import RenderMode
@@ -24,7 +25,7 @@ LOST = wrong_item(RESULT, "lost-write")
 
 
 def report_with(*items):
-    return debrief_view(RESULT, LEVEL, account=Account(items))
+    return debrief_view(ScoredRun(LEVEL, RESULT), account=Account(items))
 
 
 @pytest.mark.parametrize(

@@ -7,6 +7,7 @@ import pytest
 
 from capgame.analyses.budgets import possible_budgets
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -78,7 +79,7 @@ def test_the_uptime_meter_states_its_weights_during_and_after_the_shift():
     level = load_text(LEVEL)
     run = run_level(level)
     failed = [op.f for op in run.session.judge.history.operations if not op.in_time]
-    uptime, _ = final_meters(level, run.result)
+    uptime, _ = final_meters(ScoredRun(level, run.result))
     assert uptime.name.harm == name
     assert int(uptime.reading.figure) == 7 * failed.count("write") + failed.count("read") > len(failed)
 

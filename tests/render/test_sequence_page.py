@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 
 from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.runs import ScoredRun
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.sequence import _STEP_GLYPHS, draw_sequence, sequence_height
 from capgame.render.glyphs import RenderMode
@@ -66,7 +67,7 @@ ACCOUNT = Account((STALE_READS,))
 
 
 def report() -> DebriefView:
-    return debrief_view(lost_by_truth(), LEVEL, None, account=ACCOUNT)
+    return debrief_view(ScoredRun(LEVEL, lost_by_truth()), None, account=ACCOUNT)
 
 
 def page(size: tuple[int, int], fetch=lambda *_: asyncio.sleep(0, VIEW)):

@@ -3,6 +3,7 @@
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.index import level_key
 from capgame.levels.loader import load_text
 from capgame.records.best_known import Distinction, read_distinctions
@@ -43,7 +44,7 @@ def routed_at(second):
 )
 async def test_the_distinction_takes_an_unaided_run_that_no_known_play_beats(second, how, is_earned):
     result = routed_at(second)
-    analysis = DebriefAnalysis(LEVEL, result, best=None, unlocked=["raft"], **how)
+    analysis = DebriefAnalysis(ScoredRun(LEVEL, result), best=None, unlocked=["raft"], **how)
     await analysis.load_rows(INLINE)
     assert analysis.trade_off.distinction == (
         Distinction(LEVEL.seed, result.score, result.score) if is_earned else None

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.render.actions import WATCH
@@ -86,7 +87,7 @@ async def test_the_playgrounds_debrief_plays_a_case_of_a_stopped_run(tmp_path: P
     level = find_level("sold-out")
     result = run_level(level, strategy="raft", until_us=9_000_000).result
     async with playing(tmp_path, size=(80, 24), level=level) as player:
-        analysis = DebriefAnalysis(level, result, best=None, unlocked=())
+        analysis = DebriefAnalysis(ScoredRun(level, result), best=None, unlocked=())
         await player.app.push_screen(DebriefScreen(analysis, in_playground=True))
         await player.do("case")
         await player.until(lambda: "Your run, with raft" in player.text)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
 from capgame.tui.preferences.options import PlayerOptions
@@ -59,7 +60,7 @@ async def test_escapes_in_a_verdict_are_not_drawn(tmp_path):
 
 
 def test_only_somebody_elses_run_is_unassisted_on_their_word():
-    own = own_code_view(idle_result(), FIRST_CUT, "", went_back=False)
+    own = own_code_view(ScoredRun(FIRST_CUT, idle_result()), "", went_back=False)
     assert quote("shared.unassisted") in [text for _, text in own.facts]
     assert quote("verdict.in-one-go") in [text for _, text in result_facts(idle_result(), False)]
     assert "#correctness" in own.line

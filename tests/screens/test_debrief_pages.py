@@ -10,6 +10,7 @@ import pytest
 
 from capgame.analyses.account.items import Account
 from capgame.game.results.schema import MoveResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.render.glyphs import RenderMode
@@ -90,7 +91,7 @@ def test_text_from_a_level_or_a_result_is_neither_markup_nor_control_characters(
         contracts={HOSTILE: "kept"},
     )
     items = failed_item(9, HOSTILE, regions=(HOSTILE,)), wrong_item(bad, "stale-read")
-    view = debrief_view(bad, level, WinScore(3, 900), account=Account(items))
+    view = debrief_view(ScoredRun(level, bad), WinScore(3, 900), account=Account(items))
     text = debrief_text(replace(view, moves=(MoveMark(16_000_000, HOSTILE, True),)), WHOLE, *keys)
     assert quote("account.error", error="…[red]…") in text
     assert "[red]" in text
@@ -107,20 +108,24 @@ def test_ascii_ink_draws_only_ascii(keys):
 @pytest.mark.parametrize("keys", [(), ("d",)])
 def test_a_refused_move_is_not_drawn(keys):
     refused = MoveResult(20_000_000, "route eu n3", "refused", "eu is there already")
-    text = debrief_text(debrief_view(replace(won(), moves=(*won().moves, refused)), LEVEL), WHOLE, *keys)
+    text = debrief_text(debrief_view(ScoredRun(LEVEL, replace(won(), moves=(*won().moves, refused)))), WHOLE, *keys)
     assert "route eu n1" in text
     assert "route eu n3" not in text
 
 
 def test_a_watched_run_is_not_a_best_score():
-    assert "best" not in debrief_text(debrief_view(won(), LEVEL, watched=True), LARGE, "d").replace("At best", "")
-    again = debrief_view(won(), LEVEL, WinScore(1, 700), watched=True)
+    assert "best" not in debrief_text(debrief_view(ScoredRun(LEVEL, won()), watched=True), LARGE, "d").replace(
+        "At best", ""
+    )
+    again = debrief_view(ScoredRun(LEVEL, won()), WinScore(1, 700), watched=True)
     assert quote("screens.best-score", best=700) in debrief_text(again, LARGE, "d")
 
 
 def test_best_and_new_best_go_by_stars_before_points():
     def shown(stars, score, best):
-        return words(debrief_text(debrief_view(replace(won(), stars=stars, score=score), LEVEL, best), LARGE, "d"))
+        return words(
+            debrief_text(debrief_view(ScoredRun(LEVEL, replace(won(), stars=stars, score=score)), best), LARGE, "d")
+        )
 
     assert tr("screens.new-best") in shown(3, 975, WinScore(2, 974))
     assert tr("screens.new-best-by-stars") in shown(3, 943, WinScore(2, 974))
@@ -132,7 +137,7 @@ def test_best_and_new_best_go_by_stars_before_points():
 def test_the_details_have_the_latest_hint_on_top_and_scroll_to_the_longest_lesson():
     hints = ("Is it its customers who are cut off? " * 4, "Far is slower than near. " * 5)
     level = replace(LEVEL, hints=hints, debrief=replace(LEVEL.debrief, aha=find_level("stampede").debrief.aha))
-    view = debrief_view(lost_by_truth(), level, WinScore(3, 900), account=account(lost_by_truth()))
+    view = debrief_view(ScoredRun(level, lost_by_truth()), WinScore(3, 900), account=account(lost_by_truth()))
     top = words(debrief_text(view, SMALL, "h", "h"))
     assert top.index(hints[1].strip()) < top.index(hints[0].strip()) < top.index(view.lead)
     assert words(level.debrief.aha) not in top

@@ -10,6 +10,7 @@ import pytest
 from capgame.analyses.reruns.jobs import Worker
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -132,7 +133,7 @@ async def test_the_outcome_is_shown_while_the_analysis_is_running(tmp_path: Path
 
 @pytest.mark.slow
 def test_stars_won_with_rewind_are_hollow_under_each_cause(lost: RunResult) -> None:
-    analysis = FixedAnalysis(replace(debrief_view(lost, FIRST_CUT), other_causes=1, rewound=True))
+    analysis = FixedAnalysis(replace(debrief_view(ScoredRun(FIRST_CUT, lost)), other_causes=1, rewound=True))
     analysis.other_causes = tuple(CauseOutcome("A cable.", tonight, True, 2, 750, "") for tonight in (True, False))
     assert screen_text(lambda: DebriefScreen(analysis), (80, 24), "d").count("750 ✧✧☆") == 2
 

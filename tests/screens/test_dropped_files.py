@@ -14,6 +14,7 @@ import pytest
 from textual import events
 
 from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.records import share_code
@@ -51,7 +52,7 @@ STYLES = {
 
 
 def replay_text():
-    return format_replay(idle_result(), FIRST_CUT)
+    return format_replay(ScoredRun(FIRST_CUT, idle_result()))
 
 
 async def notice_after_pasting(player, text):
@@ -91,7 +92,7 @@ def test_a_file_keeps_its_sender_and_its_claims(tmp_path):
         archive.writestr("b.eml", mail.as_bytes())
     (run,) = extract_recordings(first_as_pasted(read_dropped_file(str(tmp_path / "runs.zip"))), "code")
     assert (run.player, run.replay.claims["digest"]) == ("Student One", idle_result().digest)
-    boast = re.sub(r"\d+ of 1000", "999 of 1000", format_share_text(idle_result(), FIRST_CUT))
+    boast = re.sub(r"\d+ of 1000", "999 of 1000", format_share_text(ScoredRun(FIRST_CUT, idle_result())))
     (tmp_path / "chat.txt").write_text(boast, "utf-8")
     assert verify_pasted_code(first_as_pasted(read_dropped_file(str(tmp_path / "chat.txt")))).state is CodeState.REFUSED
 
@@ -112,7 +113,7 @@ def test_replay_may_claim_any_number_of_stars(stars):
 async def test_pasted_replay_or_path_offers_the_run(tmp_path, form):
     level = load_text(f"{FIRST_CUT.source}\n# Built from cap3:AAAA and cap7:BBBB\n")
     result = RunChoices("raft", "PEAR").run(level, until_us=3_000_000).result
-    text, path = format_replay(result, level), tmp_path / form
+    text, path = format_replay(ScoredRun(level, result)), tmp_path / form
     if path.suffix == ".html":
         capgame("report", "-", "--out", str(path), given=text)
         assert first_as_pasted(
@@ -146,7 +147,7 @@ async def test_hosted_game_answers_alike_whether_or_not_the_server_has_the_file(
 @pytest.mark.slow
 async def test_friends_run_in_a_new_save_plays_at_once_and_returns_to_the_tutorial(tmp_path):
     async with playing(tmp_path, size=(80, 24), tutorial=None, platform=Platform(verify_timeout_s=300)) as player:
-        player.app.post_message(events.Paste(encode_run(idle_result(), FIRST_CUT)))
+        player.app.post_message(events.Paste(encode_run(ScoredRun(FIRST_CUT, idle_result()))))
         await player.until(lambda: tr("rival.take-on") in player.text)
         await player.do("watch")
         await player.until(lambda: f"space {tr('site.key-pause')}" in player.text)
@@ -158,9 +159,9 @@ async def test_friends_run_in_a_new_save_plays_at_once_and_returns_to_the_tutori
 
 @pytest.mark.slow
 async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
-    first = encode_run(idle_result(), FIRST_CUT)
-    second = encode_run(RunChoices("raft", "PEAR").run(FIRST_CUT, until_us=1_000_000).result, FIRST_CUT)
-    longer = encode_run(RunChoices("raft", "PEAR").run(FIRST_CUT, until_us=2_000_000).result, FIRST_CUT)
+    first = encode_run(ScoredRun(FIRST_CUT, idle_result()))
+    second = encode_run(ScoredRun(FIRST_CUT, RunChoices("raft", "PEAR").run(FIRST_CUT, until_us=1_000_000).result))
+    longer = encode_run(ScoredRun(FIRST_CUT, RunChoices("raft", "PEAR").run(FIRST_CUT, until_us=2_000_000).result))
     chat, copies = tmp_path / "chat.txt", tmp_path / "copies.txt"
     chat.write_text(f"A: {first}\nB: {second}\nC: {first}\n", "utf-8")
     copies.write_text(f"{first}\n\n{replay_text()}", "utf-8")
@@ -169,7 +170,7 @@ async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
         chat.read_text("utf-8"): [tr("game.first-of-runs", total=2)],
         f"{first}\n\n{second}\n\n{longer}": [tr("game.first-of-runs", total=3)],
         str(copies): [],
-        f"{first}\n\n{encode_run(replace(idle_result(), rules=17, score=7), FIRST_CUT)}": [],
+        f"{first}\n\n{encode_run(ScoredRun(FIRST_CUT, replace(idle_result(), rules=17, score=7)))}": [],
         f"{first}\n\nA preview of the link: {first[:12]}…": [],
         copies.read_text("utf-8"): [],
         f"{copies}\n{chat}\n{__file__}": [tr("game.first-of-files", total=3, name="copies.txt")],
@@ -189,7 +190,7 @@ async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize("dropped", [False, True])
 async def test_later_paste_cancels_an_unfinished_count(tmp_path, monkeypatch, dropped):
-    codes = [encode_run(replace(idle_result(), seed=seed), FIRST_CUT) for seed in ("FIG", "LIME", "PEAR")]
+    codes = [encode_run(ScoredRun(FIRST_CUT, replace(idle_result(), seed=seed))) for seed in ("FIG", "LIME", "PEAR")]
     chat = tmp_path / "chat.txt"
     chat.write_text("\n\n".join(codes), "utf-8")
     started, released, notices = threading.Event(), threading.Event(), []
@@ -215,7 +216,7 @@ async def test_later_paste_cancels_an_unfinished_count(tmp_path, monkeypatch, dr
 
 
 def test_page_of_a_long_chat_decodes_only_its_first_code():
-    codes = [encode_run(replace(idle_result(), score=score), FIRST_CUT) for score in range(701, 720)]
+    codes = [encode_run(ScoredRun(FIRST_CUT, replace(idle_result(), score=score))) for score in range(701, 720)]
     with mock.patch.object(share_code, "read_body", wraps=share_code.read_body) as read_body:
         page = verdict_screen("\n".join(f"Player {index}: {code}" for index, code in enumerate(codes)))
     assert "701" in page.view.sentences[0]

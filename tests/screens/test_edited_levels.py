@@ -7,6 +7,7 @@ import pytest
 
 import capgame
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_catalogue
 from capgame.levels.loader import load_file, load_text
@@ -176,7 +177,9 @@ def test_received_level_is_listed_once_with_the_players_own_and_in_no_campaign(t
     apps = []
     monkeypatch.setattr(launch, "run_app", lambda app, **_: apps.append(app))
     for _ in range(2):
-        launch.launch_game(KIOSK, seed="FIG", saves=str(tmp_path), against=Opponent(KIOSK, run_level(KIOSK).result, ""))
+        launch.launch_game(
+            KIOSK, seed="FIG", saves=str(tmp_path), against=Opponent(ScoredRun(KIOSK, run_level(KIOSK).result), "")
+        )
     [listed] = list_own_levels(Progress(tmp_path))
     assert load_file(listed.file).hash == KIOSK.hash
     assert apps[0].campaign.next_night() == "FIG"

@@ -6,6 +6,7 @@ import pytest
 
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.results.builder import build_result
+from capgame.game.runs import ScoredRun
 from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
@@ -57,6 +58,8 @@ async def test_sharing_a_result_without_a_digest_replays_the_run(tmp_path, monke
     monkeypatch.setattr(Clipboard, "copy", lambda _, text: sent.append(text))
     result = idle_result()
     async with playing(tmp_path, size=(80, 24), skip_home=True) as player:
-        player.app.push_screen(screens.share_screen(find_level("first-cut"), replace(result, digest="", digests=())))
+        player.app.push_screen(
+            screens.share_screen(ScoredRun(find_level("first-cut"), replace(result, digest="", digests=())))
+        )
         await player.until(lambda: quote("game.sent") in player.text)
     assert decode_run(sent[0]).claims["digest"] == result.digest

@@ -6,6 +6,7 @@ from decimal import Decimal
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.playground.comparison import Candidate, CandidateSource, list_candidates, measure
 from capgame.playground.settings import StrategySetting
@@ -26,7 +27,7 @@ OVERBOOKED = find_level("overbooked")
 
 def test_the_text_summary_counts_seats():
     result = idle_result("overbooked", strategy="crdt")
-    meter = meter_lines(OVERBOOKED, result)[1]
+    meter = meter_lines(ScoredRun(OVERBOOKED, result))[1]
     assert re.fullmatch(rf"OVERSOLD SEATS .* {result.counts['oversold']}  max 59", meter)
 
 

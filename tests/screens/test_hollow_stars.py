@@ -3,6 +3,7 @@
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
@@ -89,7 +90,7 @@ def test_hollow_stars_are_filled_by_a_win_without_rewind_or_an_older_save(tmp_pa
 )
 def test_share_text_says_whether_rewind_was_used(went_back, expected):
     result = run_level(TWO_CAUSES, moves=TWO_CAUSES.plays[-1].moves).result
-    text = in_a_chat(result, TWO_CAUSES, went_back=went_back)
+    text = in_a_chat(ScoredRun(TWO_CAUSES, result), went_back=went_back)
     (recording,) = extract_recordings(text, "chat")
     assert ("✧" in text) == bool(went_back)
     assert verify(recording.replay).result.stars == 3

@@ -4,6 +4,7 @@ import pytest
 
 from capgame.cli.commands import try_run
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.share_code import encode_run
@@ -17,7 +18,7 @@ pytestmark = pytest.mark.slow
 
 def shared():
     result = idle_result("sold-out", seed="PEAR")
-    return result, encode_run(result, find_level("sold-out"))
+    return result, encode_run(ScoredRun(find_level("sold-out"), result))
 
 
 async def test_pasted_run_is_the_rival_before_and_after_the_shift(tmp_path):
@@ -51,7 +52,7 @@ async def test_a_rivals_design_is_hidden_until_it_is_asked_for(tmp_path):
     level = find_level("rolling-blackouts")
     theirs = run_level(level, strategy="raft", knobs={"place": "2-1-0-2"}).result
     async with playing(tmp_path, size=(120, 40), won=True) as player:
-        player.app.post_message(CodePasted(f"Ada: {encode_run(theirs, level)}"))
+        player.app.post_message(CodePasted(f"Ada: {encode_run(ScoredRun(level, theirs))}"))
         await player.until(lambda: tr("rival.take-on") in player.text)
         assert "raft" not in player.text
         await player.press("d")
@@ -79,5 +80,5 @@ def test_try_prints_the_rivals_design_only_once_the_player_has_matched_their_sco
 
     monkeypatch.setattr(try_run, "has_terminal", lambda: True)
     monkeypatch.setattr(try_run, "open_game", play)
-    printed = capgame("try", encode_run(theirs, level)).stdout
+    printed = capgame("try", encode_run(ScoredRun(level, theirs))).stdout
     assert ("capgame replay" in printed, "raft" in printed) == (not has_matched, has_matched)

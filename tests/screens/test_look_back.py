@@ -14,6 +14,7 @@ from capgame.analyses.reruns.keeper import ReplayKeeper
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.past import RewindableRun
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.template import new_level_text
@@ -127,7 +128,7 @@ async def test_lost_shift_can_be_won_by_resuming_from_the_debrief(tmp_path: Path
         await player.until(lambda: quote("result.rival", name=quote("result.last-try"), offer="raft") in player.text)
         moves = [f"{move.at_us // S}s {move.text}" for move in won._result.moves]
         assert moves == ["4s route eu n1"]
-        again = run_level(lost._findings.level, seed=won._result.seed, moves=moves)
+        again = run_level(lost._findings.run.loaded_level, seed=won._result.seed, moves=moves)
         assert again.result.digest == won._result.digest
         parted = int(moves[0].partition("s")[0])
         assert won._result.digests[:parted] == lost._result.digests[:parted]
@@ -241,6 +242,6 @@ async def test_resuming_a_watched_run_pauses_at_pages_again(tmp_path: Path) -> N
 def test_pasted_run_is_looked_back_on_with_its_seed_and_moves() -> None:
     level, moves = find_level("first-cut"), ["16s route eu n1"]
     result = run_level(level, seed="FIG7", moves=moves).result
-    past = screens._played_run(decode_run(encode_run(result, level)), PlayerOptions()).past
+    past = screens._played_run(decode_run(encode_run(ScoredRun(level, result))), PlayerOptions()).past
     assert (past.config.seed, past.until) == ("FIG7", level.duration_us)
     assert [f"{at // S}s {move.text}" for at, move in past.moves] == moves

@@ -5,6 +5,7 @@ import asyncio
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level, load_main_campaign
 from capgame.records.best_known import Distinction
 from capgame.records.progress import Progress
@@ -79,7 +80,7 @@ async def test_a_side_level_offers_its_sibling_and_leads_back_to_the_main_line(t
 
 
 async def beat_a_friend(player):
-    player.app.post_message(CodePasted(encode_run(idle_result(), FIRST_CUT)))
+    player.app.post_message(CodePasted(encode_run(ScoredRun(FIRST_CUT, idle_result()))))
     await player.until(lambda: isinstance(player.app.screen, CodeScreen) and player.app.screen.view.result)
     await player.press("enter")
     assert await arrive(player, BriefingScreen) == "first-cut"
@@ -110,7 +111,7 @@ async def test_a_friends_code_leaves_the_players_place_in_the_campaign_alone(tmp
 async def test_only_escape_closes_a_code_that_is_still_replaying(tmp_path, monkeypatch):
     monkeypatch.setattr(screens, "verify_code", lambda *_: asyncio.Event().wait())
     async with playing(tmp_path, home=True) as player:
-        player.app.post_message(CodePasted(encode_run(idle_result(), FIRST_CUT)))
+        player.app.post_message(CodePasted(encode_run(ScoredRun(FIRST_CUT, idle_result()))))
         await arrive(player, CodeScreen)
         await player.press("enter", "space")
         assert isinstance(player.app.screen, CodeScreen)

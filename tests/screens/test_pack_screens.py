@@ -4,6 +4,7 @@ import pytest
 from textual import events
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_catalogue
 from capgame.levels.loader import load_text
@@ -123,7 +124,7 @@ async def test_a_link_opens_the_level_that_it_names(tmp_path, name, key):
 @pytest.mark.slow
 async def test_a_player_without_the_pack_takes_over_a_shared_run_and_returns_home(tmp_path):
     level = find_level(str(write_pack(tmp_path / "a", "two-rooms") / "two-rooms.yaml"))
-    code = encode_run(run_level(level).result, level)
+    code = encode_run(ScoredRun(level, run_level(level).result))
     async with playing(tmp_path, home=True) as player:
         app = player.app
         app.post_message(events.Paste(code))

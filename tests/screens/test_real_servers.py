@@ -15,6 +15,7 @@ from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.real import BACKENDS, find_program
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.playground.cluster_form import level_text_from_form
@@ -446,7 +447,7 @@ def test_no_server_is_offered_after_a_strategy_of_the_users(monkeypatch):
     monkeypatch.setattr("capgame.tui.real.campaign.installed", lambda _: True)
     monkeypatch.setitem(STRATEGIES, "own-raft", OwnRaft)
     level = with_user_strategies(FIRST_CUT, ["own-raft"])
-    offered = [suggest_backend(level, replace(idle_result(), offer=offer)) for offer in ("raft", "own-raft")]
+    offered = [suggest_backend(ScoredRun(level, replace(idle_result(), offer=offer))) for offer in ("raft", "own-raft")]
     assert offered == ["etcd", ""]
 
 

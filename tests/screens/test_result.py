@@ -10,6 +10,7 @@ import pytest
 from capgame.analyses.known_plays import best_known_play, plays_on_night
 from capgame.analyses.reruns.jobs import Worker
 from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.preferences.options import PlayerOptions
@@ -30,7 +31,7 @@ def play(offer, *moves, night="WOSO7"):
 
 async def analyse(level, choices, jobs=None):
     offers = [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(level, choices.run(level).result, best=None, unlocked=offers)
+    analysis = DebriefAnalysis(ScoredRun(level, choices.run(level).result), best=None, unlocked=offers)
     await analysis.load_rows(jobs or client_on(SHARED_POOL))
     return analysis
 

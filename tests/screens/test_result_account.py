@@ -13,6 +13,7 @@ from capgame.analyses.account.items import Account, Basis
 from capgame.analyses.reruns.jobs import Worker
 from capgame.analyses.reruns.turns import Finished
 from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.nights import cause_for_seed
@@ -148,7 +149,7 @@ async def test_exactly_the_shown_items_have_letters_on_the_timeline(tmp_path, si
 
 async def test_an_item_that_no_longer_fits_loses_its_letter(tmp_path):
     account = Account(tuple(failed_item(count) for count in (90, 70, 50, 30)))  # all at the same time
-    view = debrief_view(idle_result(), FIRST_CUT, account=account)
+    view = debrief_view(ScoredRun(FIRST_CUT, idle_result()), account=account)
     view = replace(view, items=tuple(replace(item, cause="a long cause " * 25) for item in view.items))
     async with playing(tmp_path, size=LARGE, home=True) as player:
         await player.app.push_screen(DebriefScreen(FixedAnalysis(view)))
@@ -173,7 +174,7 @@ async def test_the_result_reveals_the_hidden_cause_unless_the_player_left_early(
 def test_the_details_list_the_items_that_the_result_leaves_out():
     items = [failed_item(count, f"error {count}") for count in (90, 70, 50, 30, 20)]
     account = Account((*items, failed_item(3, basis=Basis.POOLED)))
-    view = debrief_view(idle_result(), FIRST_CUT, account=account)
+    view = debrief_view(ScoredRun(FIRST_CUT, idle_result()), account=account)
     first_page = debrief_text(view, LARGE)
     assert [item.mark for item in view.items if item.heading in first_page] == ["A", "B", "C"]
     details = words(debrief_text(view, LARGE, "d"))
@@ -217,6 +218,6 @@ async def test_an_account_prepared_during_the_shift_needs_no_turn_at_the_result(
 def test_a_long_formula_of_causes_is_left_to_the_details():
     a, b, c, d = (MoveCause(index, 9, parse_move(f"restart n{index}"), index) for index in range(1, 5))
     item = failed_item(90, "no share", basis=Basis.ENOUGH, alternatives=((a, b), (b, c), (d,)))
-    view = debrief_view(idle_result(), FIRST_CUT, account=Account((item,)))
+    view = debrief_view(ScoredRun(FIRST_CUT, idle_result()), account=Account((item,)))
     assert tr("account.several-moves") in debrief_text(view, SMALL)
     assert view.items[0].cause in words(debrief_text(view, LARGE, "d"))

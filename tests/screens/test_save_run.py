@@ -12,6 +12,7 @@ import pytest
 
 import capgame
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -42,7 +43,7 @@ async def test_s_and_w_give_files_that_verify(
     async with playing(tmp_path, size=(80, 24)) as player:
         download = downloads.__setitem__ if in_browser else None
         player.app.platform = replace(player.app.platform, worker=InlinePool, download=download)
-        await player.app.push_screen(screens.share_screen(shot().level, shot().result, went_back=True))
+        await player.app.push_screen(screens.share_screen(ScoredRun(shot().level, shot().result), went_back=True))
         await player.until(lambda: quote("saving.page-key") in player.text)
         await player.do("save_replay")
         await player.press("w")  # the older key that saves the page
@@ -72,7 +73,7 @@ def test_without_a_working_directory_the_save_folder_is_used(tmp_path: Path, mon
 def test_briefing_marks_a_custom_level_from_an_opponent(shipped: bool, tmp_path: Path) -> None:
     level = find_level("first-cut") if shipped else shot().level
     campaign = Campaign(level, Progress(tmp_path))
-    campaign.mark_received(Opponent(level, shot().result))
+    campaign.mark_received(Opponent(ScoredRun(level, shot().result)))
     assert (campaign.briefing().level_number == tr("saving.own-tag")) is not shipped
 
 
@@ -85,7 +86,7 @@ async def test_each_saved_file_says_whether_it_has_the_answers(tmp_path, monkeyp
     level = load_text(HOTEL + "\n# the secret\n")
     async with playing(tmp_path, size=(80, 24)) as player:
         player.app.platform = replace(player.app.platform, worker=lambda: slow_worker, download=downloads.__setitem__)
-        screen = screens.share_screen(level, run_level(level).result)
+        screen = screens.share_screen(ScoredRun(level, run_level(level).result))
         await player.app.push_screen(screen)
         await player.until(lambda: "without its plays" in player.text)
         await player.do("toggle_answers")

@@ -14,6 +14,7 @@ from textual import events
 
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.share_code import decode_run, encode_run
@@ -127,11 +128,11 @@ async def test_text_pasted_at_home_is_verified_or_rejected(
     """Covers a valid code, a typo, newer rules and text without a code."""
     cases = [
         (
-            f"`{encode_run(result, FIRST)}`\n",
+            f"`{encode_run(ScoredRun(FIRST, result))}`\n",
             tr("shared.tag-verified"),
             quote("shared.of-1000", outcome=tr("records.ended-won") + " ★★★ 861"),
         ),
-        (encode_run(result, FIRST)[:-9], tr("shared.tag-none"), quote("records.whole")),
+        (encode_run(ScoredRun(FIRST, result))[:-9], tr("shared.tag-none"), quote("records.whole")),
         ("cap9:0000", tr("shared.tag-undecided"), quote("records.newer-form", version=9)),
     ]
 
@@ -161,7 +162,7 @@ async def test_text_pasted_at_home_is_verified_or_rejected(
 @pytest.mark.slow
 def test_slow_verification_times_out(result: RunResult) -> None:
     """A code's author controls how long it takes."""
-    view = asyncio.run(screens.verify_code(encode_run(result, FIRST), Platform(), 0.01))
+    view = asyncio.run(screens.verify_code(encode_run(ScoredRun(FIRST, result)), Platform(), 0.01))
     assert quote("game.too-slow", limit_s=0.01) in QuotableText(view.sentences[0])
 
 
@@ -169,10 +170,10 @@ def test_slow_verification_times_out(result: RunResult) -> None:
 async def test_leaving_during_verification_is_safe(tmp_path: Path, result: RunResult) -> None:
     """Both going back and quitting."""
     async with playing(tmp_path, won=True) as player:
-        await paste(player, encode_run(result, FIRST))
+        await paste(player, encode_run(ScoredRun(FIRST, result)))
         await player.press("escape")
         assert isinstance(player.app.screen, HomeScreen)
-        await paste(player, encode_run(result, FIRST))
+        await paste(player, encode_run(ScoredRun(FIRST, result)))
         assert player.app.screen.name == PASTED_SCREEN_NAME
 
 
@@ -181,7 +182,7 @@ async def test_shift_resumes_after_verifying_a_pasted_code(
     tmp_path: Path, result: RunResult, monkeypatch: pytest.MonkeyPatch
 ) -> None:  # fmt: skip
     """From the clipboard, pasted into the command line, or typed there."""
-    code = encode_run(result, FIRST)
+    code = encode_run(ScoredRun(FIRST, result))
 
     async def fetched(_: object) -> str:
         return code

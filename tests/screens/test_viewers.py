@@ -11,6 +11,7 @@ import pytest
 from capgame.checkers.explanation.history_cursor import HistoryCursor
 from capgame.checkers.history.read import read_history
 from capgame.cli.app import run
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.records.share_code import decode_run, encode_run
@@ -83,7 +84,7 @@ def test_history_rows_are_in_event_order_across_pages() -> None:
 
 async def test_recorded_run_opens_at_its_start(tmp_path: Path) -> None:
     result = idle_result()
-    screen = replay_screen(decode_run(encode_run(result, find_level("first-cut"))), result)
+    screen = replay_screen(decode_run(encode_run(ScoredRun(find_level("first-cut"), result))), result)
 
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), options=PlayerOptions(), home_screen=screen)
     app.projector.stop()

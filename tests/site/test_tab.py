@@ -14,6 +14,7 @@ import pytest
 from textual.app import App
 
 from capgame.errors import BadInput
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import load_catalogue
 from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
@@ -159,7 +160,7 @@ def test_run_link_is_verified_and_played_back(visit) -> None:
         await page.shows(quote("shared.tag-verified"))
         await page.until(lambda: getattr(page.tab.app.screen, "view", None) and page.tab.app.screen.view.now > 0)
 
-    visit(play, f"#{encode_run(idle_result(), FIRST_CUT)}")
+    visit(play, f"#{encode_run(ScoredRun(FIRST_CUT, idle_result()))}")
 
 
 @pytest.mark.slow

@@ -11,6 +11,7 @@ from textual.screen import Screen
 
 from capgame.analyses.account.items import Account
 from capgame.analyses.reruns.jobs import JobRunner
+from capgame.game.runs import ScoredRun
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.views.case.view import CaseSource
@@ -21,7 +22,7 @@ from tests.support.quotes import QuotableText
 
 class FixedAnalysis(DebriefAnalysis):
     def __init__(self, report: DebriefView) -> None:
-        super().__init__(FIRST_CUT, idle_result(), best=report.best, unlocked=())
+        super().__init__(ScoredRun(FIRST_CUT, idle_result()), best=report.best, unlocked=())
         self.report = report
         self.account = Account(tuple(view.item for view in report.items))
         self.is_revealed |= report.stars == 3

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame.analyses.account.investigation import observed_account
-from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.views.playback.cases.diagram import CaseDiagram
 from capgame.views.playback.cases.example import example_of_item
 from capgame.views.playback.cases.narration import CaseNarrator
@@ -26,13 +26,11 @@ def case_of(run, item):
 
 
 def items_of(level, result):
-    return observed_account(
-        RunChoices.of_result(result, level).run(level, until_us=result.stopped_us, traced=False)
-    ).items
+    return observed_account(ScoredRun(level, result).choices.run(level, until_us=result.stopped_us, traced=False)).items
 
 
 def first_case(level, result):
-    return build_case(level, result, items_of(level, result)[0])
+    return build_case(ScoredRun(level, result), items_of(level, result)[0])
 
 
 def text_of(steps):

@@ -12,6 +12,7 @@ from capgame.analyses.reruns import turns
 from capgame.analyses.reruns.inline import InlineRunner
 from capgame.analyses.reruns.jobs import Worker
 from capgame.analyses.reruns.steps import finish
+from capgame.game.runs import PlannedRun
 from capgame.runtime.pools.base import InlinePool, Pool, WorkerLost
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.scheduler import Priority, Scheduler
@@ -32,7 +33,7 @@ def job_of(turn):
 
 
 def measure_play(level, choices, product=""):
-    return finish(measuring.measure_play(level, choices, product))
+    return finish(measuring.measure_play(PlannedRun(level, choices), product))
 
 
 def client_on(analysis=None, keeper=None, **listeners):

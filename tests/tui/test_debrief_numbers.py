@@ -19,6 +19,7 @@ from capgame.analyses.correctness import ANY_KIND
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
@@ -44,7 +45,7 @@ class Case:
 
     def screen(self, width: int, height: int) -> str:
         if (width, height) not in self.screens:
-            view = debrief_view(self.result, self.level, account=self.account)
+            view = debrief_view(ScoredRun(self.level, self.result), account=self.account)
             self.screens[width, height] = debrief_text(view, (width, height), "d")
         return self.screens[width, height]
 

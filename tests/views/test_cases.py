@@ -13,6 +13,7 @@ from capgame.analyses.account.items import Basis
 from capgame.analyses.reruns.steps import finish
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, using_language
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
@@ -75,14 +76,14 @@ def reference_result(name):
 
 def rivals_of(level, result):
     offers = tuple(offer.name for offer in level.offers)
-    return [option.source for option in finish(list_rivals(level, result, offers))]
+    return [option.source for option in finish(list_rivals(ScoredRun(level, result), offers))]
 
 
 @cache
 def rival_case(name):
     level = find_level(name)
     result = reference_result(name)
-    return build_case(level, result, rivals_of(level, result)[0])
+    return build_case(ScoredRun(level, result), rivals_of(level, result)[0])
 
 
 def assert_nothing_is_clipped(steps):
@@ -147,7 +148,7 @@ def test_loser_sees_only_their_own_run():
 
 def test_locked_offer_is_not_shown():
     level, result = find_level("one-cart-two-phones"), reference_result("one-cart-two-phones")
-    rivals = finish(list_rivals(level, result, ("raft", result.offer)))
+    rivals = finish(list_rivals(ScoredRun(level, result), ("raft", result.offer)))
     assert [option.title for option in rivals] == ["If you had chosen raft"]
 
 
@@ -165,8 +166,8 @@ def test_a_pool_of_free_wrong_answers_has_an_example():
     result = run_level(level).result
     (pool,) = items_of(level, result)
     assert (pool.basis, pool.cost) == (Basis.POOLED, 0)
-    assert "out of date" in build_case(level, result, pool)[-1].sentence
-    assert "out of date" in build_diagram(level, result, pool).conclusion
+    assert "out of date" in build_case(ScoredRun(level, result), pool)[-1].sentence
+    assert "out of date" in build_diagram(ScoredRun(level, result), pool).conclusion
 
 
 def test_job_that_ended_at_the_resource_asks_a_lock_server_for_the_lock():
@@ -237,7 +238,7 @@ def test_every_case_of_every_play_fits_the_smallest_screen(name, language):
             result = replace(choices, offer=choices.offer or level.offers[0].name).run(level).result
             rivals = rivals_of(level, result) if play.name == "reference" else []
             for source in (*items_of(level, result), *rivals):
-                assert_nothing_is_clipped(build_case(level, result, source))
+                assert_nothing_is_clipped(build_case(ScoredRun(level, result), source))
 
 
 def test_map_dates_a_post_and_a_friends_list_instead_of_numbering_them():

@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.lanes import LaneMark, lane_marks
@@ -87,7 +88,7 @@ def refused(count: int, group: str = "eu") -> dict[str, Any]:
     ids=["uptime", "uptime, and some truth", "truth", "both", "no", "promised", "whole", "pending"],
 )  # fmt: skip
 def test_ending_sentence_names_the_promise_and_the_amount(document: RunResult, lead: str, sentence: str) -> None:
-    assert describe_ending(SMALL_CUT, document) == (lead, sentence)
+    assert describe_ending(ScoredRun(SMALL_CUT, document)) == (lead, sentence)
 
 
 def test_anomaly_kinds_have_display_names() -> None:

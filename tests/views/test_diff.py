@@ -12,6 +12,7 @@ from capgame.cli.app import run
 from capgame.cli.diff_text import _moves_texts
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -36,8 +37,8 @@ def stopped(*moves: str, us: int = 15_000_000) -> RunResult:
 def test_diff_shows_the_move_at_which_runs_diverge(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """One run is a file and the other a code."""
     helped, alone = stopped("14s route eu n1"), stopped()
-    file, code = tmp_path / "a.capreplay", encode_run(alone, FIRST)
-    file.write_text(format_replay(helped, FIRST))
+    file, code = tmp_path / "a.capreplay", encode_run(ScoredRun(FIRST, alone))
+    file.write_text(format_replay(ScoredRun(FIRST, helped)))
     assert run(["diff", str(file), code]) == 0
     output = QuotableText(capsys.readouterr().out.partition("\n\n")[2])  # after the names of the runs
     assert output.startswith(
@@ -49,7 +50,7 @@ def test_diff_shows_the_move_at_which_runs_diverge(tmp_path: Path, capsys: pytes
 def test_diff_of_different_seeds_says_so_and_lists_all_moves(capsys: pytest.CaptureFixture[str]) -> None:
     moves = ["3s route eu n1"]
     made = [run_level(FIRST, seed=seed, moves=moves, until_us=5_000_000) for seed in ("KIWI", "MANGO")]
-    assert run(["diff", *(encode_run(each.result, FIRST) for each in made)]) == 0
+    assert run(["diff", *(encode_run(ScoredRun(FIRST, each.result)) for each in made)]) == 0
     output = capsys.readouterr().out.splitlines()[3:]
     assert output[0] == tr("pages.diff-night", one="KIWI", other="MANGO")
     assert output[1:3] == ["  A: 3s route eu n1", "  B: 3s route eu n1"]
@@ -105,7 +106,7 @@ score: {uptime: 80%}
 
 def own_code(**knobs: str) -> str:
     level = load_text(OWN_LEVEL)
-    return encode_run(run_level(level, knobs=knobs).result, level)
+    return encode_run(ScoredRun(level, run_level(level, knobs=knobs).result))
 
 
 def test_knobs_that_differ_stand_side_by_side_and_the_notice_comes_once(capsys: pytest.CaptureFixture[str]) -> None:

@@ -8,6 +8,7 @@ import pytest
 from capgame.analyses.hindsight import needs_hindsight
 from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.tui.debrief.analysis import DebriefAnalysis
@@ -18,7 +19,7 @@ from tests.support.workers import INLINE
 
 def analyse(level, seed, *moves):
     result, offers = run_level(level, seed=seed, moves=moves).result, [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(level, result, best=WinScore(1, 1), unlocked=offers)
+    analysis = DebriefAnalysis(ScoredRun(level, result), best=WinScore(1, 1), unlocked=offers)
     asyncio.run(analysis.load_rows(INLINE))
     asyncio.run(analysis.load_advice(INLINE))
     return analysis.trade_off
@@ -37,7 +38,9 @@ def analyse(level, seed, *moves):
 )
 def test_preparing_for_a_fault_needs_hindsight_unless_it_was_announced(text, at, needed):
     own = RunChoices("raft", "KIWI")
-    assert finish(needs_hindsight(load_text(text), own, replace(own, moves=(f"{at}s route b n1",)))) is needed
+    assert (
+        finish(needs_hindsight(PlannedRun(load_text(text), own), replace(own, moves=(f"{at}s route b n1",)))) is needed
+    )
 
 
 @pytest.mark.slow
@@ -54,5 +57,7 @@ def test_a_late_mend_is_advised_for_when_the_ferry_has_landed():
     for view in (late, idle):
         assert {point.name: point.score for point in view.best_of_each_offer} == {"raft": 815, "escrow": 956}
     assert finish(
-        needs_hindsight(level, late.yours.choices, replace(late.yours.choices, moves=("1s mend west bank", *shares)))
+        needs_hindsight(
+            PlannedRun(level, late.yours.choices), replace(late.yours.choices, moves=("1s mend west bank", *shares))
+        )
     )

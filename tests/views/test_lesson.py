@@ -6,6 +6,7 @@ import pytest
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -49,7 +50,7 @@ debrief:
 )
 def test_a_run_gets_the_ending_that_fits_it_or_else_the_general_lesson(choices, expected):
     level = load_text(LEVEL)
-    lesson = lesson_view(level, run_level(level, **choices).result)
+    lesson = lesson_view(ScoredRun(level, run_level(level, **choices).result))
     assert lesson.aha == (expected or tr("lesson.general", text="Somebody waits."))
 
 
@@ -86,13 +87,13 @@ def test_endings_do_not_change_the_hash():
 def test_lucky_win_ending_says_how_other_seeds_go():
     level = find_level("not-for-the-boss")
     run = run_level(level, strategy="eventual", seed="DERI6")
-    summary = summarize_run(level, run)
+    summary = summarize_run(run)
     (claim,) = (claim for claim in summary.luck.claims if isinstance(claim, LostOnOtherNights))
     assert run.result.won
     assert claim.lost == sum(not night.run(level, traced=False).result.won for night in claim.nights)
-    aha = debrief_view(run.result, level, None, luck=summary.luck).lesson.aha
+    aha = debrief_view(ScoredRun(level, run.result), None, luck=summary.luck).lesson.aha
     assert aha == f"{summary.luck} {level.debrief.endings[0].say.strip()}"
-    assert not summarize_run(level, run_level(level, strategy="causal", seed="DERI6")).luck
+    assert not summarize_run(run_level(level, strategy="causal", seed="DERI6")).luck
 
 
 @pytest.mark.slow
@@ -106,7 +107,7 @@ def test_lucky_win_ending_says_how_other_seeds_go():
 )
 def test_another_way_to_play_gets_the_general_lesson(name, offer, moves, is_general):
     level = find_level(name)
-    lesson = lesson_view(level, run_level(level, strategy=offer, moves=moves, traced=False).result)
+    lesson = lesson_view(ScoredRun(level, run_level(level, strategy=offer, moves=moves, traced=False).result))
     assert (lesson.aha == tr("lesson.general", text=level.debrief.aha.strip())) is is_general
 
 

@@ -8,6 +8,7 @@ import pytest
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.headless import run_level
 from capgame.game.results.projection import ProductProjection, ProjectedLoss, RunProjection
+from capgame.game.runs import ScoredRun
 from capgame.i18n import using_level_words
 from capgame.levels.loader import load_text
 from capgame.playground.state import with_unlimited_moves
@@ -37,7 +38,7 @@ def load(**parts):
 
 def meter(level, **choices):
     run = run_level(level, traced=False, **choices)
-    return final_meters(run.config.level, run.result)[1], run.result
+    return final_meters(ScoredRun.of(run))[1], run.result
 
 
 @pytest.mark.sampled
@@ -82,7 +83,7 @@ def test_name_does_not_give_the_nights_cause_away():
     level = load_text(re.sub(r"faults:.*\n", CAUSES, small_level()), "level.yaml")
     runs = [run_level(level, seed=seed, traced=False) for seed in ("KIWI", "A1", "A2", "A3")]
     assert {run.config.level.cause for run in runs} == {"link", "disk"}
-    assert {final_meters(run.config.level, run.result)[1].name.harm for run in runs} == {"WRONG ANSWERS"}
+    assert {final_meters(ScoredRun.of(run))[1].name.harm for run in runs} == {"WRONG ANSWERS"}
 
 
 def test_forbidden_harm_has_a_limit_of_zero():
@@ -96,7 +97,7 @@ def test_harm_from_a_move_of_the_playground_is_shown_beside_the_count():
     result = run_level(level, moves=["5s promote n3"]).result
     oversold = sum(anomaly.price == 3 for anomaly in result.anomalies)
     lost = result.counts["lost-seat"]
-    assert re.match(rf"OVERSOLD DOSES .* {oversold} \+{5 * lost} pts", meter_lines(level, result)[1])
+    assert re.match(rf"OVERSOLD DOSES .* {oversold} \+{5 * lost} pts", meter_lines(ScoredRun(level, result))[1])
 
 
 async def start(player, offer):

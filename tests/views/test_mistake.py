@@ -10,6 +10,7 @@ from capgame.analyses.changes import MAX_RUNS, Change, find_mistake
 from capgame.analyses.reruns.inline import InlineRunner
 from capgame.analyses.what_if import Decision, DecisionKind
 from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.tui.debrief.analysis import DebriefAnalysis
@@ -55,7 +56,7 @@ def analyse(level, offer, *moves, **knobs):
 
     result = RunChoices(offer, level.seed, tuple(knobs.items()), moves).run(level, traced=False).result
     offers = [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(level, result, best=None, unlocked=offers)
+    analysis = DebriefAnalysis(ScoredRun(level, result), best=None, unlocked=offers)
     asyncio.run(analysis.load_rows(RecordingRunner()))
     asyncio.run(analysis.load_advice(RecordingRunner()))
     return analysis, played
@@ -93,11 +94,13 @@ def test_a_deliberate_mistake_is_named_and_its_dial_has_the_fix(level, play, kno
     assert named in sentence
     assert secret not in sentence
     (claim,) = claims_of(sentence)
-    assert claim.choices.run(analysis.level, traced=False).result.score == claim.score > analysis.result.score
+    assert (
+        claim.choices.run(analysis.run.loaded_level, traced=False).result.score == claim.score > analysis.result.score
+    )
     what_if = opened(analysis)
     assert what_if.decision.kind is kind
     assert claim.choices in [what_if.choices(stop.play) for stop in what_if.stops]
-    assert len(played) <= len(analysis.level.plays) + MAX_RUNS
+    assert len(played) <= len(analysis.run.loaded_level.plays) + MAX_RUNS
 
 
 LONG_PLAY = ("5.1s probe n3", "6.1s route ap n1", "6.6s repair n3", "24.5s route ap home", "24.5s repair n1")
@@ -110,7 +113,9 @@ def test_one_mistake_among_six_moves_takes_few_runs_to_find(last, kind):
     analysis, played = analyse("the-cart-that-came-back", "crdt", *LONG_PLAY, *last)
     decision = opened(analysis).decision
     assert (decision.kind, decision.slot) == (kind, 5)
-    for_rows = 2 * (len(analysis.level.offers) - 1)  # each other offer is tried with the best moves, and with none
+    for_rows = 2 * (
+        len(analysis.run.loaded_level.offers) - 1
+    )  # each other offer is tried with the best moves, and with none
     assert len(played) - for_rows <= 12
 
 
@@ -133,7 +138,7 @@ def test_three_stars_have_no_mistake_and_cost_no_search():
     analysis, played = analyse("just-looking", "raft", "6s reads n3 stale")
     assert (analysis.trade_off.mistake, analysis.mistake_row) == ("", None)
     without_moves, *known = played
-    assert without_moves == RunChoices("raft", analysis.level.seed)
+    assert without_moves == RunChoices("raft", analysis.run.loaded_level.seed)
     # Only the best known play of each, and the CRDT with Raft's moves.
     assert sorted(choices.offer for choices in known) == ["crdt", "crdt", "raft"]
 

@@ -12,6 +12,7 @@ import pytest
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.past import RewindableRun
+from capgame.game.runs import ScoredRun
 from capgame.game.script import TimedMoves
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -165,7 +166,7 @@ def test_opponent_run_is_the_rival_on_its_own_seed(tmp_path: Path) -> None:
     level = find_level("first-cut")
     theirs = run_level(level, strategy="pb-async", moves=["16s route eu n1"]).result
     campaign = Campaign(level, Progress(tmp_path), offer="raft")
-    campaign.opponent = Opponent(level, theirs)
+    campaign.opponent = Opponent(ScoredRun(level, theirs))
     assert campaign.race("MANGO").name != THEIR_RUN_NAME
     race = run(campaign.race(theirs.seed), 0, 62, 700)
     assert race.rival_at(30 * S).sample == next(sample for sample in samples_from_result(theirs) if sample.at == 30 * S)
@@ -173,7 +174,7 @@ def test_opponent_run_is_the_rival_on_its_own_seed(tmp_path: Path) -> None:
     assert (again.name, again.rival_run) == (THEIR_RUN_NAME, race.rival_run)
 
     mine = run_level(level).result
-    _, rival = DebriefAnalysis(level, mine, best=None, unlocked=(), opponent=campaign.opponent).table.runs
+    _, rival = DebriefAnalysis(ScoredRun(level, mine), best=None, unlocked=(), opponent=campaign.opponent).table.runs
     assert rival.name == tr("result.rival", name=rival_label(""), offer="pb-async")
     assert (rival.play.score, rival.play.result.moves) == (theirs.score, theirs.moves)
 

@@ -8,6 +8,7 @@ import pytest
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -40,7 +41,7 @@ def test_the_debrief_labels_faults_as_the_shift_did(name):
     level = find_level(name)
     run = run_level(level)
     during = {span.label for span in fault_spans(run.judged) if span.kind == "cut"}
-    after = {span.label for span in debrief_view(run.result, level, None).faults}
+    after = {span.label for span in debrief_view(ScoredRun(level, run.result), None).faults}
     assert during
     assert during <= after
 
@@ -80,7 +81,7 @@ def test_a_backup_of_a_dead_primary_is_not_said_to_have_no_lag():
 def test_debrief_ends_a_clock_fault_where_the_shift_did(fault, moves, is_over):
     shift = level("raft", faults=(f"at: 1s, {fault}",), duration="6s", rates=("2/s", "2/s"))
     run = run_level(shift, moves=moves)
-    (span,) = debrief_view(run.result, shift, None).faults
+    (span,) = debrief_view(ScoredRun(shift, run.result), None).faults
     assert span.ends == (fault_spans(run.judged)[0].ends if is_over else None)
     assert (span.ends is not None and span.ends < 6 * S) is is_over
 

@@ -12,6 +12,7 @@ from capgame.analyses.account.harms import read_harms
 from capgame.analyses.account.investigation import observed_account
 from capgame.analyses.account.wrong_answers import explain_wrong_answers
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.loader import load_text
@@ -32,7 +33,7 @@ def test_a_win_with_two_clusters_says_that_they_disagree() -> None:
     level = find_level("man-overboard")
     level = replace(level, score=replace(level.score, prices=(*level.score.prices, ("diverged-write", "1"))))
     result = run_level(level, strategy="raft", moves=["13s route ferry n1", "13s force n1"], traced=False).result
-    assert tr("summary.diverged", count=212) in describe_hidden_costs(level, result)
+    assert tr("summary.diverged", count=212) in describe_hidden_costs(ScoredRun(level, result))
 
 
 @pytest.mark.slow
@@ -92,7 +93,7 @@ def test_cost_uses_the_terms_and_weights_of_the_workload() -> None:
     carts = load_text(CARTS)
     run = run_level(carts)
     assert "resurrected-item" in [item.kind for item in observed_account(run).items]
-    assert tr("summary.weight", what=tr_term("adds"), weight=2) in describe_hidden_costs(carts, run.result)
+    assert tr("summary.weight", what=tr_term("adds"), weight=2) in describe_hidden_costs(ScoredRun(carts, run.result))
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find_level(name).plays}
@@ -103,7 +104,7 @@ PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-roo
 def test_every_play_gets_a_short_summary_with_advice_below_three_stars(name: str) -> None:
     level, play = PLAYS[name]
     run = run_level(find_level(level), strategy=play.strategy, moves=play.moves)
-    summary = summarize_run(find_level(level), run)
+    summary = summarize_run(run)
     assert bool(summary.advice) is (run.result.stars < 3)
     lines = [view.text for view in views_of(run, summary.account)]
     for line in filter(None, [*lines, summary.advice]):
@@ -150,6 +151,6 @@ def test_a_move_that_changed_nothing_is_not_praised():
     level = oracle_level("lost-reference")
     run = run_level(level, moves=["page 1 + 1s tune failover manual"], traced=False)
     assert run.result.score == run_level(level, traced=False).result.score
-    summary = summarize_run(level, run)
+    summary = summarize_run(run)
     assert "tune" not in summary.advice
     assert not any("tune" in view.text for view in views_of(run, summary.account))

@@ -8,6 +8,7 @@ import pytest
 from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import run_level
 from capgame.game.results.schema import standing_anomalies
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.values.units import SECOND_US
@@ -39,10 +40,9 @@ def test_lost_writes_cost_their_price_and_each_covers_one_read_of_its_key():
     read_keys = [keys[wrong.operations[0]] for wrong in run.result.by_kind["stale-read"]]
     assert (len(read_keys), len(set(read_keys))) == (48, 41)
     assert (
-        describe_usage(correctness_usage(run.config.level, run.result))
-        == "113 lost writes × 3 + 7 stale reads × 3 = 360 of 341"
+        describe_usage(correctness_usage(ScoredRun.of(run))) == "113 lost writes × 3 + 7 stale reads × 3 = 360 of 341"
     )
-    assert tr("harm.refunded", count=41) in describe_hidden_costs(run.config.level, run.result)
+    assert tr("harm.refunded", count=41) in describe_hidden_costs(ScoredRun.of(run))
     assert sum(len(item.anomalies) for item in observed_account(run).items) == 113 + 7
 
 
@@ -71,7 +71,7 @@ def test_a_write_that_a_wiped_disk_lost_is_dated_at_the_wipe():
 @pytest.mark.slow
 def test_one_count_of_wrong_answers_is_shown():
     run = run_level(find_level(str(CASES / "last-replica.yaml")))
-    assert describe_usage(correctness_usage(run.config.level, run.result)) == "168 of 9 wrong answers"
+    assert describe_usage(correctness_usage(ScoredRun.of(run))) == "168 of 9 wrong answers"
     assert sum(region.wrong for region in region_outcomes(run.service)) == 168
     assert sum(len(item.anomalies) for item in observed_account(run).items) == 168
 
@@ -122,7 +122,10 @@ def test_overdrafts_of_different_sizes_are_separate_terms():
         requests=requests,
         rate=0,
     )
-    assert describe_sum(correctness_usage(level, run_level(level).result)) == "1 overdraft × 6 + 1 overdraft × 2"
+    assert (
+        describe_sum(correctness_usage(ScoredRun(level, run_level(level).result)))
+        == "1 overdraft × 6 + 1 overdraft × 2"
+    )
 
 
 @pytest.mark.slow
@@ -138,11 +141,11 @@ def test_the_cost_of_wrong_answers_comes_with_the_parts_that_add_up_to_it():
     level = find_level("two-rooms")
     run = run_level(level, seed="BIWA8", moves=["page 1 + 2s promote n2"], traced=False)
     result = run.result
-    sentence = QuotableText(describe_ending(level, result).sentence)
+    sentence = QuotableText(describe_ending(ScoredRun(level, result)).sentence)
     parts = {"lost-write": (18, 8), "diverged-write": (25, 8), "stale-read": (6, 0.1)}
     assert "= 344.6 of 55" in sentence
     assert sum(count * price for count, price in parts.values()) == pytest.approx(344.6)
-    page = debrief_text(debrief_view(result, level, account=observed_account(run)), (120, 40), "d")
+    page = debrief_text(debrief_view(ScoredRun(level, result), account=observed_account(run)), (120, 40), "d")
     for kind, (count, price) in parts.items():
         assert f"{count} {tr(f'harm.{kind}.name', count=count)} × {price}" in sentence
     assert "counted as 144" in page

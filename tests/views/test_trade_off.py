@@ -8,6 +8,7 @@ import pytest
 
 from capgame.analyses.known_plays import known_plays
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.render.canvas import Span
 from capgame.render.charts.promise_chart import PromiseAxis
@@ -48,7 +49,7 @@ def debrief(name, offer, *moves, keys=(), size=(80, 24)):
     level = find_level(name)
     result = run_level(level, strategy=offer, moves=moves, traced=False).result
     offers = [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(level, result, best=None, unlocked=offers)
+    analysis = DebriefAnalysis(ScoredRun(level, result), best=None, unlocked=offers)
     text = screen_text(lambda: DebriefScreen(analysis), size, *keys)
     return analysis, text
 
@@ -120,7 +121,7 @@ def test_a_loser_sees_the_broken_contract_but_no_other_moves():
 def test_a_row_has_its_strategys_label_unless_the_moves_contradict_it(moves, label):
     level = small()
     result = run_level(level, strategy="raft", moves=moves, traced=False).result
-    analysis = DebriefAnalysis(level, result, best=None, unlocked=["raft"])
+    analysis = DebriefAnalysis(ScoredRun(level, result), best=None, unlocked=["raft"])
     view = analysis.trade_off
     assert play_row("raft", view.yours).label is label
     texts = [part.text for part in table_row(analysis.report, view, view.yours, None) if isinstance(part, Span)]

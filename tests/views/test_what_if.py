@@ -14,6 +14,7 @@ from capgame.analyses.plays import canonical_choices
 from capgame.analyses.what_if import DecisionKind, WhatIf
 from capgame.game.decisions import describe_decisions
 from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.playground import comparison
@@ -35,7 +36,7 @@ OVERBOOKED = find_level("overbooked")
 def what_if_of(name, offer, *moves, seed="FARE", **knobs):
     level = find_level(name)
     choices = canonical_choices(level, RunChoices(offer, seed, tuple(knobs.items()), moves))
-    return WhatIf(level, choices, [offer.name for offer in level.offers])
+    return WhatIf(PlannedRun(level, choices), [offer.name for offer in level.offers])
 
 
 def turn(what_if, kind, *label):
@@ -105,7 +106,7 @@ def test_a_value_that_the_choice_page_lacks_is_marked_and_gets_its_place_on_the_
     assert [stop.label[0] for stop in what_if.stops[what_if.position - 1 :][:3]] == ["300", "313", "350"]
     result = what_if.own.run(what_if.level, until_us=1).result
     marked = tr("whatif.not-offered", setting=what_if.decisions[1].text)
-    assert describe_decisions(what_if.level, result) == ["escrow", marked]
+    assert describe_decisions(ScoredRun(what_if.level, result)) == ["escrow", marked]
 
 
 @pytest.mark.slow
@@ -113,7 +114,7 @@ def test_a_value_that_the_choice_page_lacks_is_marked_and_gets_its_place_on_the_
 def test_random_turns_give_only_legal_plays_in_canonical_form(name):
     level, rng = find_level(name), Random(name)
     product, offers = level.products[0].name if level.products else "", [offer.name for offer in level.offers]
-    what_if = WhatIf(level, best_known_play(level, "KIWI", product, offers[0]), offers, product)
+    what_if = WhatIf(PlannedRun(level, best_known_play(level, "KIWI", product, offers[0])), offers, product)
     for _ in range(8):
         what_if.select(rng.randrange(99))
         what_if.turn_to(rng.randrange(len(what_if.stops)))
@@ -135,8 +136,8 @@ def test_advice_names_the_best_measured_play():
 @pytest.mark.slow
 def test_a_race_says_who_won():
     def race_result(own, theirs):
-        result, opponent = frozen_at(own).result, Opponent(OVERBOOKED, frozen_at(theirs).result)
-        analysis = DebriefAnalysis(OVERBOOKED, result, best=None, unlocked=(), opponent=opponent)
+        result, opponent = frozen_at(own).result, Opponent(ScoredRun(OVERBOOKED, frozen_at(theirs).result))
+        analysis = DebriefAnalysis(ScoredRun(OVERBOOKED, result), best=None, unlocked=(), opponent=opponent)
         return analysis.trade_off.race_result
 
     assert race_result(22, 4) == tr("rival.won", name=tr("rival.unnamed"), own=869, theirs=720)
@@ -186,7 +187,7 @@ def test_a_strategys_known_play_is_its_best_on_this_night():
     known = measure_play(OVERBOOKED, best_known_play(OVERBOOKED, "FARE", "", "crdt"), "")
     better = replace(frozen_at(22), summary=replace(known.result, score=known.score + 1))
     measured = {point.choices: point for point in (known, better, frozen_at(4))}
-    what_if = WhatIf(OVERBOOKED, RunChoices("raft", "FARE"), ["raft", "crdt"], "", measured)
+    what_if = WhatIf(PlannedRun(OVERBOOKED, RunChoices("raft", "FARE")), ["raft", "crdt"], "", measured)
     assert turn(what_if, DecisionKind.STRATEGY, "crdt", tr("whatif.known-play")) == better.choices
 
 
@@ -202,7 +203,7 @@ def test_a_dial_names_its_best_play_or_its_nearest_miss_or_says_that_all_are_equ
 def test_a_thaw_is_offered_only_after_its_freeze():
     best = measure_play(OVERBOOKED, RunChoices("crdt", "FARE", (), ("4s freeze n3", "18s thaw n3")), "")
     measured = {point.choices: point for point in (frozen_at(19), best)}
-    what_if = WhatIf(OVERBOOKED, RunChoices("crdt", "FARE"), ["crdt"], "", measured)
+    what_if = WhatIf(PlannedRun(OVERBOOKED, RunChoices("crdt", "FARE")), ["crdt"], "", measured)
     assert turn(what_if, DecisionKind.NEW_MOVE, "freeze", "n3", tr("whatif.and-more", count=1)) == best.choices
     assert "thaw" not in [stop.label[0] for stop in what_if.stops]
 
@@ -210,7 +211,7 @@ def test_a_thaw_is_offered_only_after_its_freeze():
 @pytest.mark.slow
 def test_the_what_if_opens_past_a_probe_and_leaves_a_dial_of_equal_bars():
     level = find_level("the-king-who-did-not-know")
-    what_if = WhatIf(level, best_known_play(level, level.seed, "", "raft"), ["raft"])
+    what_if = WhatIf(PlannedRun(level, best_known_play(level, level.seed, "", "raft")), ["raft"])
     assert what_if.play.moves[0].verb == "probe"
     assert (what_if.decision.kind, what_if.decision.slot) == (DecisionKind.TIME, 1)
     equal = dict.fromkeys(what_if.wanted(), frozen_at(22))

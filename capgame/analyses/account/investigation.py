@@ -20,10 +20,10 @@ from capgame.analyses.account.suspects import list_omissions, list_prime_suspect
 from capgame.analyses.reruns.steps import Steps, finish
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
-from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
+from capgame.game.headless import HeadlessRun, build_move_script
 from capgame.game.results.schema import RunResult, product_results
+from capgame.game.runs import ScoredRun
 from capgame.game.script import TimedMoves
-from capgame.levels.level import Level
 
 
 def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
@@ -37,12 +37,12 @@ def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
     return _investigate(run.judged.config, moves, run.result, events) or observed_account(run)
 
 
-def account_of_result(level: Level, result: RunResult) -> Account | None:
+def account_of_result(run: ScoredRun) -> Account | None:
     """Return the account of a result, or None if its run can't be repeated."""
-    if not _has_harm(result):
+    if not _has_harm(run.result):
         return Account()
-    config = RunChoices.of_result(result, level).config(level)
-    return _investigate(config, tuple(build_move_script(config, result.script)), result, EVENT_BUDGET)
+    config = run.planned.config()
+    return _investigate(config, tuple(build_move_script(config, run.result.script)), run.result, EVENT_BUDGET)
 
 
 def observed_account(run: HeadlessRun) -> Account:

@@ -17,6 +17,7 @@ from capgame.analyses.reruns.steps import Steps
 from capgame.game.config import RunConfig
 from capgame.game.operator.console import MoveRecord
 from capgame.game.past import RewindableRun
+from capgame.game.runs import PlannedRun
 from capgame.game.service import Service
 from capgame.levels.known_night import KnownNight, known_night
 from capgame.levels.level import Level
@@ -35,7 +36,8 @@ def outlook_job(query: OutlookQuery) -> Job[Outlook]:
 def play_outlook(query: OutlookQuery) -> Steps[Outlook]:
     """Play the run and return its outlook. Raises RerunCrashed."""
     moves = query.moves if query.move is None else (*query.moves, (query.now, query.move))
-    with reporting_crash(query.config.level, RewindableRun(query.config, moves, query.now).choices):
+    choices = RewindableRun(query.config, moves, query.now).choices
+    with reporting_crash(PlannedRun(query.config.level, choices)):
         return (yield from _play_known_night(query))
 
 

@@ -24,6 +24,7 @@ from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.builder import build_result
+from capgame.game.runs import PlannedRun
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
@@ -78,7 +79,8 @@ def _recording_crash(level: Level, runs: list[ActiveTrial], outcomes: OutcomeDic
         yield
     except Exception as error:
         for run in runs:
-            outcomes.setdefault(run.trial, TrialOutcome(None, crash=describe_crash(level, run.trial, error)))
+            crash = describe_crash(PlannedRun(level, run.trial), error)
+            outcomes.setdefault(run.trial, TrialOutcome(None, crash=crash))
 
 
 def _start_trial(config: RunConfig, trial: RunChoices, run_to_end: bool, claimed: Iterable[str]) -> ActiveTrial:

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 from capgame.errors import CapgameError
 from capgame.game.crashes import RunCrash, describe_crash, find_crash, is_crash
-from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.levels.level import Level
 
 
@@ -20,17 +20,17 @@ class RerunCrashed(CapgameError):
 
 
 @contextmanager
-def reporting_crash(level: Level, choices: RunChoices | None = None) -> Iterator[None]:
-    """Raise RerunCrashed for a crash in the block, which plays `choices`.
+def reporting_crash(played: PlannedRun | Level) -> Iterator[None]:
+    """Raise RerunCrashed for a crash in the block, which plays the given run.
 
-    A block that plays several runs with `RunChoices.run` omits them, and its other errors pass unchanged.
+    A block that plays several runs with `RunChoices.run` passes their level, and its other errors pass unchanged.
     """
     try:
         yield
     except Exception as error:
         if not is_crash(error):
             raise
-        crash = find_crash(level, error) if choices is None else describe_crash(level, choices, error)
+        crash = find_crash(played, error) if isinstance(played, Level) else describe_crash(played, error)
         if crash is None:
             raise
         raise RerunCrashed(crash) from error

@@ -26,6 +26,7 @@ from capgame.analyses.reruns.snapshots import RunPosition, SessionQuery, Snapsho
 from capgame.game.config import RunConfig
 from capgame.game.crashes import describe_crash
 from capgame.game.past import RewindableRun
+from capgame.game.runs import PlannedRun
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.i18n import Wording, current_wording
@@ -250,4 +251,4 @@ def handle_request(config: RunConfig, request: KeeperRequest) -> Any:
         return None
     except Exception as error:
         choices = RewindableRun(config, request.moves, request.now).choices
-        raise RerunCrashed(describe_crash(config.level, choices, error)) from error
+        raise RerunCrashed(describe_crash(PlannedRun(config.level, choices), error)) from error

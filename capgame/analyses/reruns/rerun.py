@@ -10,12 +10,12 @@ from typing import Self
 from capgame.analyses.reruns.forking import can_fork, run_in_fork
 from capgame.analyses.reruns.steps import Steps
 from capgame.game.config import RunConfig
-from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.headless import build_move_script
 from capgame.game.results.builder import build_result
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import PlannedRun
 from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.session import Session
-from capgame.levels.level import Level
 from capgame.runtime import gc
 from capgame.sim.moves.plan import TimedMove
 from capgame.sim.stepped import run_stepped
@@ -42,10 +42,10 @@ class Rerun:
         return cls(Session(config, traced=False), moves, hooks)
 
     @classmethod
-    def of_play(cls, level: Level, choices: RunChoices) -> Self:
+    def of_play(cls, run: PlannedRun) -> Self:
         """Like `start`, for a play. Raises BadInput if the level does not allow it."""
-        config = choices.config(level)
-        return cls.start(config, build_move_script(config, choices.moves))
+        config = run.config()
+        return cls.start(config, build_move_script(config, run.choices.moves))
 
     @classmethod
     def resume(cls, session: Session, moves: Sequence[TimedMove]) -> Self:

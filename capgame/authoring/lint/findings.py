@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from capgame.analyses.reruns.outcome import TrialOutcome, TrialOutcomes
 from capgame.errors import BadInput, with_advice
 from capgame.game.results.schema import RunResult, SloResult
+from capgame.game.runs import ScoredRun
 from capgame.game.shell_commands import command_for_result
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.level import Level
@@ -59,7 +60,7 @@ def finding_for_run(
     if outcome.crash is not None:
         happened = tr("crashes.happened", reason=outcome.crash.reason)
         return LintFinding(rule, where or level.path, tried, happened, outcome.crash.command, note, CRASH_ADVICE)
-    command = command_for_result(outcome.result, level)
+    command = command_for_result(ScoredRun(level, outcome.result))
     return LintFinding(rule, where or level.path, tried, describe_ending(outcome.result), command, note, advice)
 
 

@@ -25,6 +25,7 @@ from capgame.errors import CapgameError
 from capgame.game.config import find_offer
 from capgame.game.crashes import is_crash
 from capgame.game.headless import HeadlessRun, RunChoices
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -68,10 +69,10 @@ def diagnose_result(level: Level, result: SearchResult, pool: Pool) -> Diagnosis
     run = choices_on_night(level, play.choices, worst.result.seed)
     if isinstance(result.targets, SearchObstacle) and play.moves:
         # Its moves may only trade one harm for another, as `freeze` turns stale reads into failed requests.
-        unattended = _diagnose(level, replace(run, moves=()), pool)
+        unattended = _diagnose(PlannedRun(level, replace(run, moves=())), pool)
         if unattended and unattended.faultless_items:
             return unattended
-    diagnosis = _diagnose(level, run, pool)
+    diagnosis = _diagnose(PlannedRun(level, run), pool)
     if isinstance(result.targets, SearchObstacle) or weak_promises(result.targets.promises):
         return diagnosis
     return diagnosis if diagnosis and diagnosis.advice else None
@@ -85,16 +86,16 @@ def diagnose_faultless_losses(level: Level, seed: str, pool: Pool) -> list[Diagn
     level = without_found_promises(level)
     diagnoses = []
     for offer in level.offers:
-        diagnosis = _diagnose(level, RunChoices(offer.name, seed), pool)
+        diagnosis = _diagnose(PlannedRun(level, RunChoices(offer.name, seed)), pool)
         if diagnosis is None or not diagnosis.faultless_items:
             return []
         diagnoses.append(replace(diagnosis, items=diagnosis.faultless_items))
     return diagnoses
 
 
-def _diagnose(level: Level, play: RunChoices, pool: Pool) -> Diagnosis | None:
+def _diagnose(run: PlannedRun, pool: Pool) -> Diagnosis | None:
     """Run a play in the pool and explain its loss. Return None if it wins, or crashes, which the search reports."""
-    return pool.submit(partial(_diagnose_task, level.source, level.path, play)).result()
+    return pool.submit(partial(_diagnose_task, run.loaded_level.source, run.loaded_level.path, run.choices)).result()
 
 
 def _diagnose_task(source: str, name: str, play: RunChoices) -> Diagnosis | None:
@@ -109,7 +110,7 @@ def _diagnose_task(source: str, name: str, play: RunChoices) -> Diagnosis | None
     if run.result.won:
         return None
     account = account_of(run)
-    views = result_items(run.config.level, run.result, account)
+    views = result_items(ScoredRun.of(run), account)
     faultless = [view for view in views if view.item.basis is Basis.STRATEGY]
     decisive = leading_items(faultless) if _are_enough_to_lose(level, [view.item for view in faultless]) else []
     shown = [*leading_items(views), *decisive]

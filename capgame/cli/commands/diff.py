@@ -32,10 +32,8 @@ def run_diff(options: argparse.Namespace) -> int:
     if options.json:
         print_json({"format": DIFF_FORMAT, **as_json(diff_results(first.result, second.result))})
     else:
-        left = ComparedRun("A", first.level, first.result, account_with_progress(first), describe_origin(recordings[0]))
-        right = ComparedRun(
-            "B", second.level, second.result, account_with_progress(second), describe_origin(recordings[1])
-        )
+        left = ComparedRun("A", first, account_with_progress(first), describe_origin(recordings[0]))
+        right = ComparedRun("B", second, account_with_progress(second), describe_origin(recordings[1]))
         print(format_diff(left, right))
     return 0
 

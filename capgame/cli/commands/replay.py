@@ -26,12 +26,12 @@ from capgame.errors import BadInput, CapgameError, Problem, sanitize
 from capgame.game.puzzles.defence import describe_attack
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
+from capgame.game.runs import ScoredRun
 from capgame.i18n import about_another_player, join_names, tr, tr_lazy
-from capgame.levels.level import Level
 from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
 from capgame.records.share_code import clean_code, encode_run_if_it_fits
 from capgame.records.submissions.recording import Recording
-from capgame.records.verification import Unverified, VerifiedRun
+from capgame.records.verification import Unverified
 from capgame.render.text import to_printable
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
@@ -89,9 +89,9 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
         if options.json:
             print_json(unverified.document)
         raise
-    shared = level_to_share(run.level, options)
+    shared = ScoredRun(level_to_share(run.loaded_level, options), run.result)
     if options.save:
-        write_text(options.save, "--save", [format_replay(run.result, shared, recording.replay.went_back)])
+        write_text(options.save, "--save", [format_replay(shared, recording.replay.went_back)])
         print_error(sanitize(tr("saving.saved", path=options.save)))
     if options.look:
         return _open_replay_screen(recording.replay, run.result)
@@ -102,23 +102,23 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
     return 0
 
 
-def _print_run(recording: Recording, run: VerifiedRun, options: argparse.Namespace, shared: Level) -> None:
-    """Print a verified run's result, the commands to take it on, its digest and any share code, which has `shared`."""
+def _print_run(recording: Recording, run: ScoredRun, options: argparse.Namespace, shared: ScoredRun) -> None:
+    """Print a verified run's result, the commands to take it on, its digest and any share code of `shared`."""
     from capgame.render.report.result_text import result_lines  # `--json` doesn't need it
 
     replay = recording.replay
-    hides_answers = shared is not run.level
-    code = encode_run_if_it_fits(run.result, shared, replay.went_back) if replay.whole or hides_answers else ""
+    hides_answers = shared.loaded_level is not run.loaded_level
+    code = encode_run_if_it_fits(shared, replay.went_back) if replay.whole or hides_answers else ""
     if hides_answers and (options.save or code):
         source = quote_arguments([options.save or code])
     else:
         source = recording_arguments(recording, options.file_or_code, code)
     print(_verified_line(run.result, replay))
     with about_another_player():
-        print(*result_lines(run.level, run.result, account_with_progress(run)), "", sep="\n")
+        print(*result_lines(run, account_with_progress(run)), "", sep="\n")
     if run.level.is_attack:
         invitation = tr("puzzles.attack-try", command=f"capgame try {source}")
-        print(*map(sanitize, (*describe_attack(run.level, run.result), invitation)), sep="\n")
+        print(*map(sanitize, (*describe_attack(run), invitation)), sep="\n")
     else:
         long_code = code if hides_answers else clean_code(recording.code)
         holds_level = not run.level.shipped and bool(long_code) and long_code in source

@@ -24,6 +24,7 @@ from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun
 from capgame.game.real import SIMULATOR
 from capgame.game.results.serialization import as_json
+from capgame.game.runs import ScoredRun
 from capgame.game.shell_commands import command_for_run
 from capgame.i18n import tr, tr_lazy, tr_reason
 from capgame.levels.validation.claims import claim_warnings
@@ -68,10 +69,10 @@ def run_headless(options: argparse.Namespace) -> int:
 
         return run_on_real_servers(options)
     request = resolve_run_request(options)
-    check_history_option(options, request.level)
+    check_history_option(options, request.run.level)
     claims = request.claims()
-    stopped = until_us is not None and until_us < request.level.duration_us
-    for message in claim_warnings(request.level, request.expect, stopped=stopped):
+    stopped = until_us is not None and until_us < request.run.level.duration_us
+    for message in claim_warnings(request.run.level, request.expect, stopped=stopped):
         print_error(message)
     started = time.perf_counter()
     run = _run_with_progress(request, claims, until_us, keep_trace=options.trace is not None)
@@ -106,10 +107,9 @@ def _run_with_progress(
     request: RunRequest, claims: ExpectationChecker, until_us: int | None, *, keep_trace: bool
 ) -> HeadlessRun:
     runs = RunProgress(1 if until_us is None else 2)
-    with DelayedProgressBar(request.level.id, runs.fraction):
+    with DelayedProgressBar(request.run.level.id, runs.fraction):
         run = play(
-            request.level,
-            request.choices,
+            request.run,
             policy=request.policy,
             until_us=until_us,
             keep_trace=keep_trace,
@@ -131,7 +131,7 @@ def _account_json(run: HeadlessRun) -> dict[str, object]:
     from capgame.api.account import account_json
 
     with DelayedProgressBar(tr("cli.tracing"), lambda: None):
-        return account_json(run.config.level, run.result, account_of(run))
+        return account_json(ScoredRun.of(run), account_of(run))
 
 
 def _debrief_text(run: HeadlessRun, *, all_items: bool) -> str:
@@ -145,7 +145,8 @@ def _write_outputs(options: argparse.Namespace, run: HeadlessRun) -> None:
     if options.save is not None:
         from capgame.records.replay_file import format_replay
 
-        write_text(options.save, "--save", [format_replay(run.result, level_to_share(run.config.level, options))])
+        shared = ScoredRun(level_to_share(run.config.level, options), run.result)
+        write_text(options.save, "--save", [format_replay(shared)])
     if options.history is not None:
         from capgame.api.history_export import product_histories, write_histories
 

@@ -31,7 +31,8 @@ from capgame.cli.run_options import (
 from capgame.errors import BadInput, Problem, Undecided
 from capgame.game import sweep
 from capgame.game.config import find_offer
-from capgame.game.shell_commands import arguments_with_faults, command_for_choices
+from capgame.game.runs import PlannedRun
+from capgame.game.shell_commands import arguments_with_faults, command_for_planned_run
 from capgame.game.sweep import SweepPoint, SweepResult, enumerate_points
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
@@ -177,7 +178,7 @@ def _repeat_command(point: SweepPoint, options: argparse.Namespace) -> str:
         *(("--policy", options.policy) if options.policy else ()),
     ]
     if point.chosen.keys() <= set(load_text(level.source, level.path).plan_knobs):
-        return command_for_choices(point.choices, level, shared)
+        return command_for_planned_run(PlannedRun(level, point.choices), shared)
     seeds = sweep.sweep_seeds(level, _seed_count(options)).index(point.seed) + 1
     knobs = (word for name, value in point.chosen.items() for word in ("--knob", f"{name}={value}"))
     moves = (word for move in point.moves for word in ("--move", move))

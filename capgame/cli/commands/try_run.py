@@ -18,6 +18,7 @@ from capgame.cli.terminal import has_terminal, open_game
 from capgame.cli.week_codes import open_week_code
 from capgame.errors import sanitize
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_lazy
 from capgame.records.share_code import is_playground_code
 from capgame.records.submissions.recording import Recording
@@ -57,7 +58,12 @@ def run_try(options: argparse.Namespace) -> int:
         return open_game(options, level=level, seed=recording.replay.seed, is_received=True, notice=notice)
     results: list[RunResult] = []
     code = open_game(
-        options, level=rival.level, seed=rival.result.seed, on_over=results.append, against=rival, notice=notice
+        options,
+        level=rival.run.loaded_level,
+        seed=rival.result.seed,
+        on_over=results.append,
+        against=rival,
+        notice=notice,
     )
     attempts = [result for result in results if (result.level, result.seed) == (rival.result.level, rival.result.seed)]
     if attempts:
@@ -71,8 +77,9 @@ def _compare(best: RunResult, rival: Opponent, arguments: str) -> str:
     if best.score < rival.result.score:
         advice = tr("rival.how-they-played", command=f"capgame replay {arguments}")
         return sanitize(f"{describe_race(best.score, rival.result.score, rival.name)}\n{advice}")
-    theirs = ComparedRun(rival.name or tr("pages.diff-theirs"), rival.level, rival.result)
-    return format_diff(theirs, ComparedRun(tr("pages.diff-yours"), rival.level, best))
+    theirs = ComparedRun(rival.name or tr("pages.diff-theirs"), rival.run)
+    yours = ComparedRun(tr("pages.diff-yours"), ScoredRun(rival.run.loaded_level, best))
+    return format_diff(theirs, yours)
 
 
 def _replay_rival(recording: Recording) -> tuple[Opponent | None, str]:
@@ -87,8 +94,8 @@ def _replay_rival(recording: Recording) -> tuple[Opponent | None, str]:
             return None, tr("rival.cannot-replay")
         print_error(str(unverified))
         notice = older_rules_notice(recording.replay, unverified.today)
-        return Opponent(level, unverified.today, recording.player), notice
-    return Opponent(run.level, run.result, recording.player), ""
+        return Opponent(ScoredRun(level, unverified.today), recording.player), notice
+    return Opponent(run, recording.player), ""
 
 
 def _try_week(recording: Recording, options: argparse.Namespace) -> int:

@@ -20,7 +20,8 @@ from capgame.errors import BadInput
 from capgame.game.config import build_topology
 from capgame.game.puzzles.claims import claim_forbidding
 from capgame.game.puzzles.puzzle import FaultScript, raw_section
-from capgame.game.results.schema import RunResult, WrongAnswer
+from capgame.game.results.schema import WrongAnswer
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
@@ -114,20 +115,20 @@ def attack_price(attacked: Level) -> int | None:
         return None
 
 
-def first_forbidden_answer(attacked: Level, result: RunResult) -> WrongAnswer | None:
+def first_forbidden_answer(run: ScoredRun) -> WrongAnswer | None:
     """Return the wrong answer that broke the claim, or None if the claim held."""
-    forbidden = _forbidden_anomalies(attacked)
-    return next((anomaly for anomaly in result.anomalies if anomaly.kind in forbidden), None)
+    forbidden = _forbidden_anomalies(run.level)
+    return next((anomaly for anomaly in run.result.anomalies if anomaly.kind in forbidden), None)
 
 
-def describe_attack(attacked: Level, result: RunResult) -> tuple[str, str]:
+def describe_attack(run: ScoredRun) -> tuple[str, str]:
     """Return two sentences: what the attack is, and whether the claim held in this run."""
-    cost = attack_price(attacked)
-    violation = first_forbidden_answer(attacked, result)
+    cost = attack_price(run.level)
+    violation = first_forbidden_answer(run)
     if cost is None:
-        summary = tr("puzzles.attack-unpriced", puzzle=attacked.title)
+        summary = tr("puzzles.attack-unpriced", puzzle=run.level.title)
     else:
-        summary = tr("puzzles.attack-summary", puzzle=attacked.title, price=cost)
+        summary = tr("puzzles.attack-summary", puzzle=run.level.title, price=cost)
     return summary, tr("puzzles.attack-broke", sentence=violation.sentence) if violation else tr("puzzles.attack-held")
 
 

@@ -19,9 +19,9 @@ from typing import NamedTuple
 
 from capgame.errors import CapgameError, Undecided
 from capgame.game.decisions import describe_decisions, unoffered_knobs
-from capgame.game.headless import plan_knob_values
 from capgame.game.puzzles import defence as attack_defence
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import is_earlier_edition
@@ -30,7 +30,7 @@ from capgame.records.replay_file import Replay
 from capgame.records.submissions.recording import Recording, assign_unique_names
 from capgame.records.submissions.roster import ClassRuns, NotedRun, Roster
 from capgame.records.submissions.senders import NAME_WORDS_MAX
-from capgame.records.verification import Unverified, VerifiedRun, load_replay_level, verify
+from capgame.records.verification import Unverified, load_replay_level, verify
 from capgame.runtime import gc
 from capgame.runtime.pools.base import Pool, WorkerLost, submit_in_order
 from capgame.values.seed import canonical_seed, normalize_name, seed_from_name
@@ -109,7 +109,7 @@ def judge_recording(recording: Recording) -> JudgedRecording:
             verified = _verify_if_small(recording.replay)
     except CapgameError as error:
         if isinstance(error, Unverified) and error.today:
-            judged = _describe_run(recording, VerifiedRun(load_replay_level(error.replay), error.today))
+            judged = _describe_run(recording, ScoredRun(load_replay_level(error.replay), error.today))
             note = tr("records.rescored", rules=error.replay.rules, score=error.replay.claims["score"])
             return replace(judged, rules_note=note, exit_code=error.exit_code)
         return JudgedRecording(recording, None, why=recording.describe_error(error), exit_code=error.exit_code)
@@ -120,33 +120,31 @@ def judge_recording(recording: Recording) -> JudgedRecording:
     return _describe_run(recording, verified)
 
 
-def _describe_run(recording: Recording, verified: VerifiedRun) -> JudgedRecording:
+def _describe_run(recording: Recording, verified: ScoredRun) -> JudgedRecording:
     level, result = verified.level, verified.result
-    knobs = plan_knob_values(result, level)
+    knobs = verified.plan_knobs
     return JudgedRecording(
         recording,
         result,
         _level_label(level),
         attacked=_summarize_attack(verified),
-        decisions=" · ".join(describe_decisions(level, result)[1:]),
+        decisions=" · ".join(describe_decisions(verified)[1:]),
         knobs=tuple(knobs.items()),
         unoffered=tuple(unoffered_knobs(level, result.offer, knobs)),
         is_current=level.shipped and not is_earlier_edition(level),
     )
 
 
-def _summarize_attack(run: VerifiedRun) -> AttackSummary | None:
+def _summarize_attack(run: ScoredRun) -> AttackSummary | None:
     """Return the summary of an attack level's run, or None. Only runs on the attack's own seed count."""
     on_own_seed = run.level.is_attack and canonical_seed(run.result.seed) == canonical_seed(run.level.seed)
     price = attack_defence.attack_price(run.level) if on_own_seed else None
-    return (
-        None
-        if price is None
-        else AttackSummary(price, attack_defence.first_forbidden_answer(run.level, run.result) is not None)
-    )
+    if price is None:
+        return None
+    return AttackSummary(price, attack_defence.first_forbidden_answer(run) is not None)
 
 
-def _verify_if_small(replay: Replay) -> VerifiedRun:
+def _verify_if_small(replay: Replay) -> ScoredRun:
     from capgame.levels.validation.run_size import (
         estimate_events,  # imported late: only rankings need it
     )

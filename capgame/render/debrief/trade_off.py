@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.analyses.plays import PlayPoint, unbeaten_plays
+from capgame.game.runs import PlannedRun
 from capgame.i18n import tr
 from capgame.records.save_entries import RecentRun
 from capgame.render.canvas import Canvas, Span
@@ -60,7 +61,7 @@ def table_row(report: DebriefView, view: TradeOffView, point: PlayPoint, selecte
     name = "" if label is CapLabel.UNKNOWN else cap_label_text(label)
     notes = [
         _owner(view, point) or describe_hidden_loss(point),
-        *describe_play(view.level, point.choices),
+        *describe_play(PlannedRun(view.level, point.choices)),
         tr("tradeoff.label-lost", label=name) if changed else "",
     ]
     return [

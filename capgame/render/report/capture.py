@@ -13,6 +13,7 @@ from capgame.analyses.reruns.jobs import JobRunner
 from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.game.shell_commands import command_for_recipient, command_for_run
@@ -48,7 +49,11 @@ class CapturedRun:
 
     @property
     def level(self) -> Level:
-        return self.run.config.level
+        return self.scored.level
+
+    @cached_property
+    def scored(self) -> ScoredRun:
+        return ScoredRun.of(self.run)
 
     @property
     def words(self) -> LevelWords:
@@ -57,12 +62,12 @@ class CapturedRun:
     @cached_property
     def summary(self) -> DebriefSummary:
         """The debrief summary. Computing it takes additional runs."""
-        return summarize_run(self.level, self.run, self.trade_off.advice)
+        return summarize_run(self.run, self.trade_off.advice)
 
     @property
     def items(self) -> tuple[ItemView, ...]:
         """The run's account in words."""
-        return result_items(self.level, self.result, self.summary.account)
+        return result_items(self.scored, self.summary.account)
 
     @cached_property
     @in_level_words
@@ -72,9 +77,9 @@ class CapturedRun:
 
     async def _compare(self, runner: JobRunner) -> TradeOffView:
         config = self.run.service.config
-        yours = play_point(self.level, self.result, config.product)
+        yours = play_point(self.scored, config.product)
         table = PlayTable(runner, self.level, config.product)
-        comparison = await compare_run(table, yours, [offer.offer for offer in offer_views(self.level, self.result)])
+        comparison = await compare_run(table, yours, [offer.offer for offer in offer_views(self.scored)])
         points = (table.points[choices] for choices in comparison.known)
         others = tuple(point for point in points if point and point is not yours)
         return TradeOffView(self.level, config, yours, others, without_moves=comparison.without_moves)
@@ -93,7 +98,7 @@ class CapturedRun:
     @cached_property
     def code(self) -> str:
         """The share code, or "" if the level is too large to encode."""
-        return encode_run_if_it_fits(self.result, self.level, self.went_back)
+        return encode_run_if_it_fits(self.scored, self.went_back)
 
     @property
     def play_arguments(self) -> str:

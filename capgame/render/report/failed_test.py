@@ -14,7 +14,8 @@ from capgame.api.result import Result
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.history.operation import Operation
 from capgame.errors import sanitize
-from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
+from capgame.game.headless import HeadlessRun, build_move_script
+from capgame.game.runs import ScoredRun
 from capgame.game.service import Service
 from capgame.i18n import tr, using_level_words
 from capgame.render.report.result_text import PAGE_WIDTH, result_lines, title_lines, wrap_text
@@ -71,15 +72,14 @@ def _result_of(game: Game | Result) -> Result:
 
 def _repeat(result: Result) -> HeadlessRun | None:
     """Play a result's run again. Return None if it comes out differently, as one from real servers does."""
-    run = RunChoices.of_result(result, result._level).run(result._level, until_us=result.stopped_us, traced=False)
+    run = result._run.planned.play(until_us=result.stopped_us, traced=False)
     return run if run.result.history_digest == result.history_digest else None
 
 
 def _explain_result(result: Result) -> list[str]:
-    level = result._level
     run = _repeat(result)
-    lines = _explain_run(run, traces_built_in=True) if run else result_lines(level, result, Account())
-    return [*title_lines(level, result), *lines]
+    lines = _explain_run(run, traces_built_in=True) if run else result_lines(result._run, Account())
+    return [*title_lines(result._run), *lines]
 
 
 def _explain_run(run: HeadlessRun, *, traces_built_in: bool) -> list[str]:
@@ -88,7 +88,7 @@ def _explain_run(run: HeadlessRun, *, traces_built_in: bool) -> list[str]:
     A built-in strategy gets the messages only with `traces_built_in`, and only if wrong answers are its main harm.
     """
     account = account_of(run)
-    lines = result_lines(run.config.level, run.result, account)
+    lines = result_lines(ScoredRun.of(run), account)
     is_about_answers = account.main_item is not None and account.main_item.meter is Meter.CORRECTNESS
     item = next((item for item in account.items if item.anomalies), None)
     if item is None:

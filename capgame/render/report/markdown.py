@@ -12,9 +12,8 @@ from capgame.render.report.capture import CapturedRun
 from capgame.render.report.trade_off import comparison_lines, comparison_text
 from capgame.runtime.file_kinds import with_checksum_comment
 from capgame.values.units import format_clock
-from capgame.views.debrief.meters import final_meters
+from capgame.views.debrief.meters import final_ledger_bar, final_meters
 from capgame.views.debrief.notes import describe_first_case, describe_hidden_costs
-from capgame.views.ledger import final_ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 
@@ -106,14 +105,14 @@ def _closing_parts(captured: CapturedRun, file_name: str, site: str) -> Iterator
 def _meter_table(captured: CapturedRun) -> Iterator[str]:
     yield _table_row("", tr("overview.this-run"), tr("transcript.limit"), tr("cli.head-score"), "")
     yield "|---|---:|---:|---:|---|"  # `submissions/text_search.py` knows a report by this line, in every release
-    for meter in final_meters(captured.level, captured.result):
+    for meter in final_meters(captured.scored):
         status = tr("overview.over-limit" if meter.is_over else "pages.budget-kept")
         yield _table_row(meter.label, meter.reading.figure, meter.limit, meter.points, status)
 
 
 def _impact_lines(captured: CapturedRun) -> list[str]:
-    bar = final_ledger_bar(captured.result, captured.level) if captured.items else None
-    return list(_bullets([bar.text if bar else "", describe_hidden_costs(captured.level, captured.result)]))
+    bar = final_ledger_bar(captured.scored) if captured.items else None
+    return list(_bullets([bar.text if bar else "", describe_hidden_costs(captured.scored)]))
 
 
 def _timeline_table(captured: CapturedRun) -> Iterator[str]:
@@ -143,8 +142,5 @@ def _timeline_table(captured: CapturedRun) -> Iterator[str]:
 
 
 def _cause_lines(captured: CapturedRun) -> Iterable[str]:
-    lines = [
-        join_sentences(view.text, describe_first_case(captured.level, captured.result, view.item))
-        for view in captured.items
-    ]
+    lines = [join_sentences(view.text, describe_first_case(captured.scored, view.item)) for view in captured.items]
     return _bullets(lines) if lines else [tr("pages.unnoticed")]

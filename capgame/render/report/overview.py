@@ -82,7 +82,7 @@ def hides_spoilers(captured: CapturedRun) -> bool:
 
 
 def lesson(captured: CapturedRun) -> Lesson:
-    view = lesson_view(captured.level, captured.result, captured.summary.luck, captured.summary.account.omission)
+    view = lesson_view(captured.scored, captured.summary.luck, captured.summary.account.omission)
     return Lesson(view.with_rule, view.ask, tuple(source.strip() for source in captured.level.debrief.sources))
 
 
@@ -143,7 +143,7 @@ def _offer(part: RunConfig) -> str:
 
 
 def _actions(captured: CapturedRun) -> Iterator[str]:
-    if plan := describe_plan(captured.level, captured.result):
+    if plan := describe_plan(captured.scored):
         yield tr("overview.knobs", knobs=join_names(plan, ""))
     moves = [move for move in captured.result.moves if move.done or move.refused]
     for move in moves[:MAX_MOVES]:
@@ -158,7 +158,7 @@ def _actions(captured: CapturedRun) -> Iterator[str]:
 def _cause(captured: CapturedRun) -> tuple[str, ...]:
     """Return the sentences that explain the result: the broken limits, the largest harms and the theorem."""
     items = leading_items(captured.items)
-    broken_limits = describe_broken_limits(captured.level, captured.result)
+    broken_limits = describe_broken_limits(captured.scored)
     theorem = theorem_remark(items, captured.trade_off.compared, captured.summary.allowed_stale_reads)
     return broken_limits, *(view.text for view in items), describe_omitted(captured.items, items), theorem
 
@@ -169,7 +169,7 @@ def _outcome(captured: CapturedRun) -> tuple[str, ...]:
     ending = tr("pages.of-1000", score=outcome)
     uptime, correctness = (
         format_fraction(result.uptime.value),
-        describe_usage(correctness_usage(captured.level, result)),
+        describe_usage(correctness_usage(captured.scored)),
     )
     measured = tr("overview.measured", ending=capitalize(ending), uptime=uptime, correctness=correctness)
     return measured, *_cause(captured)

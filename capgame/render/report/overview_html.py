@@ -11,7 +11,7 @@ from capgame.render.report.capture import CapturedRun
 from capgame.render.report.html import Markup, escape_html
 from capgame.render.report.result_rows import best_known_html, report_table
 from capgame.render.report.trade_off import comparison_lines, comparison_svg
-from capgame.views.ledger import final_ledger_bar
+from capgame.views.debrief.meters import final_ledger_bar
 
 
 def opening(captured: CapturedRun) -> Markup:
@@ -57,7 +57,7 @@ def _element(tag: str, text: str) -> str:
 
 
 def _ledger(captured: CapturedRun) -> str:
-    bar = final_ledger_bar(captured.result, captured.level)
+    bar = final_ledger_bar(captured.scored)
     if bar is None:
         return ""
     x, parts = 0, []

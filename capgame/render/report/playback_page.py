@@ -169,7 +169,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
     data = playback_data(captured)
     night = result.seed.strip()
     counted = result.outcome is not RunOutcome.PENDING  # only a finished shift earns stars
-    usage = correctness_usage(captured.level, result)
+    usage = correctness_usage(captured.scored)
     fields = {
         "title": tr_prose(level.title),
         "introduction": overview.introduction(captured),

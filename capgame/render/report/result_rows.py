@@ -22,7 +22,7 @@ def report_table(captured: CapturedRun) -> ResultTable:
     view, result = captured.trade_off, captured.result
     table = result_table(
         view,
-        offer_views(captured.level, result),
+        offer_views(captured.scored),
         rewound=bool(captured.went_back),
         is_revealed=result.won and result.stars == 3,
     )

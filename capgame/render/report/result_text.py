@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from capgame.analyses.account.items import Account
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import in_level_words, join_sentences, punctuate, tr, tr_prose, tr_term
 from capgame.levels.catalogue import pinned_name
@@ -25,31 +26,36 @@ BAR_CELLS = 16  # up to the limit
 SPILL_CELLS = 3  # beyond it
 
 
-def title_lines(level: Level, result: RunResult) -> list[str]:
+def title_lines(run: ScoredRun) -> list[str]:
     """Return the run's name and its outcome. Scripts match these two lines, so they don't change."""
+    result = run.result
     stars = "★" * result.stars or tr("pages.no-star")
     if result.outcome is RunOutcome.PENDING:
         stars = tr("pages.not-counted")
     name = tr(
-        "pages.headline", title=tr_prose(level.title), id=pinned_name(level), offer=result.offer, seed=result.seed
+        "pages.headline",
+        title=tr_prose(run.level.title),
+        id=pinned_name(run.level),
+        offer=result.offer,
+        seed=result.seed,
     )
     outcome = tr("pages.outcome", outcome=tr(f"records.ended-{result.outcome}"), score=result.score, stars=stars)
     return [*wrap_document(name, PAGE_WIDTH, 1), outcome]
 
 
-def result_lines(level: Level, result: RunResult, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
+def result_lines(run: ScoredRun, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
     """Return what follows a line with the outcome: what broke, the meters and the largest items."""
-    lines = [*_product_lines(result), *wrap_text(describe_broken_limits(level, result))]
-    lines += ["", *meter_lines(level, result)]
+    lines = [*_product_lines(run.result), *wrap_text(describe_broken_limits(run))]
+    lines += ["", *meter_lines(run)]
     if account.items:
-        lines += ["", *item_lines(level, result, account, max_items)]
+        lines += ["", *item_lines(run, account, max_items)]
     return lines
 
 
 @in_level_words
-def meter_lines(level: Level, result: RunResult) -> list[str]:
+def meter_lines(run: ScoredRun) -> list[str]:
     """Return a bar for each meter, and the state of the contracts."""
-    meters = final_meters(level, result)
+    meters = final_meters(run)
     label_width = max(text_width(meter.label) for meter in meters)
     figure_width = max(len(meter.reading.figure) for meter in meters)
     gauges = [f"{_bar(meter)}  {meter.reading.figure:>{figure_width}}  {meter.limit}" for meter in meters]
@@ -60,25 +66,25 @@ def meter_lines(level: Level, result: RunResult) -> list[str]:
             lines += wrap_text(f"{pad(meter.label, label_width)}  {gauge}")
         else:
             lines += [*wrap_text(meter.label), gauge]
-    if result.contracts:
+    if run.result.contracts:
         states = [
-            punctuate("{} ({})", contract_name(level, name), contract_state(status))
-            for name, status in result.contracts.items()
+            punctuate("{} ({})", contract_name(run.level, name), contract_state(status))
+            for name, status in run.result.contracts.items()
         ]
         lines += wrap_text(tr("pages.contracts", kept=" · ".join(states)))
     return lines
 
 
 @in_level_words
-def item_lines(level: Level, result: RunResult, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
+def item_lines(run: ScoredRun, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
     """Return the largest items. As in the details, a case is given unless the level has a simple screen."""
-    views = result_items(level, result, account)
+    views = result_items(run, account)
     first_wrong = next((view for view in views if view.is_wrong_answer), None)
     lines = []
     for view in views[:max_items]:
         detail = join_sentences(punctuate("{}.", view.place), view.detail)
-        if view is first_wrong and names_sessions(level):
-            detail = join_sentences(detail, describe_first_case(level, result, view.item))
+        if view is first_wrong and names_sessions(run.level):
+            detail = join_sentences(detail, describe_first_case(run, view.item))
         lines += hanging_indent(f"{view.mark} ", view.heading, PAGE_WIDTH)
         lines += hanging_indent("  ", detail, PAGE_WIDTH)
     lines += wrap_text(describe_omitted(views, views[:max_items]))

@@ -15,9 +15,9 @@ from capgame.analyses.reruns.inline import run_inline
 from capgame.analyses.reruns.jobs import JobRunner
 from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import HeadlessRun
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.i18n import in_level_words
-from capgame.levels.level import Level
+from capgame.i18n import using_level_words
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
 from capgame.views.analysis.luck import describe_luck
 from capgame.views.debrief.ending import weakest_product
@@ -35,31 +35,32 @@ class DebriefSummary:
     allowed_stale_reads: int | None = None  # None if the level allows none
 
 
-@in_level_words
-def summarize_run(level: Level, run: HeadlessRun, advice: str | None = None) -> DebriefSummary:
+def summarize_run(run: HeadlessRun, advice: str | None = None) -> DebriefSummary:
     """Summarize a run. A caller that measures the known plays itself passes their `advice`."""
-    if advice is None:
-        advice = run_inline(partial(_find_better_play, level, run))
-    stale_reads = count_allowed_stale_reads(run.session.services)
-    luck = describe_luck(finish(play_other_nights(level, run.result)))
-    return DebriefSummary(account_of(run), advice, luck, stale_reads)
+    with using_level_words(run.config.level.words):
+        if advice is None:
+            advice = run_inline(partial(_find_better_play, run))
+        stale_reads = count_allowed_stale_reads(run.session.services)
+        luck = describe_luck(finish(play_other_nights(ScoredRun.of(run))))
+        return DebriefSummary(account_of(run), advice, luck, stale_reads)
 
 
-async def _find_better_play(level: Level, run: HeadlessRun, runner: JobRunner) -> str:
+async def _find_better_play(run: HeadlessRun, runner: JobRunner) -> str:
     """Run a few known plays, and return the advice from the first that gives any; "" if none does or is needed.
 
     The reference play's offer is tried first, then the run's own, then the others.
     """
+    level = run.config.level
     result = run.result
     product = weakest_product(result)
     if result.stars >= 3 or result.outcome is RunOutcome.PENDING:
         return ""
-    view = TradeOffView(level, run.service.config, play_point(level, result, product))
+    view = TradeOffView(level, run.service.config, play_point(ScoredRun.of(run), product))
     reference = [offer_of_play(level, play) for play in level.plays if play.name == REFERENCE_PLAY]
     offers = list(dict.fromkeys([*reference, result.offer, *(offer.name for offer in level.offers)]))
     plays = [choices for choices in known_plays(level, result.seed, product, offers) if choices != view.yours.choices]
     for choices in plays[:MAX_PLAYS_TRIED]:
-        other = await runner.run(play_job(level, choices, product))
+        other = await runner.run(play_job(PlannedRun(level, choices), product))
         if other and (advice := replace(view, others=(other,)).advice):
             return advice
     return ""

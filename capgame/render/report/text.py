@@ -11,10 +11,10 @@ from capgame.checkers.history.recorded import RecordedHistory
 from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.judge import LASTING_KINDS, Judge
 from capgame.game.shell_commands import command_for_run
 from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
-from capgame.levels.level import Level
 from capgame.render.report.result_text import (
     MAX_ITEMS,
     PAGE_WIDTH,
@@ -38,35 +38,32 @@ def text_report(run: HeadlessRun, summary: DebriefSummary | None = None, *, all_
 
 def report_without_command(run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False) -> str:
     judge = run.service.judge
-    level = run.config.level
     fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
     if summary is None:
-        summary = summarize_run(level, run)
+        summary = summarize_run(run)
         # This is for the author who ran the level, and so is not in the reports that players share.
         summary = replace(summary, advice=summary.advice or describe_weaker_model(run, summary.account))
-    return debrief_text(run.result, level, summary, fewest, all_items=all_items)
+    return debrief_text(ScoredRun.of(run), summary, fewest, all_items=all_items)
 
 
-def debrief_text(
-    result: RunResult, level: Level, summary: DebriefSummary, fewest: str = "", *, all_items: bool = False
-) -> str:
+def debrief_text(run: ScoredRun, summary: DebriefSummary, fewest: str = "", *, all_items: bool = False) -> str:
     """Return the report without the rerun command. `fewest` is the line on the minimum number of wrong answers."""
     max_items = len(summary.account.items) if all_items else MAX_ITEMS
     return join_paragraphs(
-        [*title_lines(level, result), *result_lines(level, result, summary.account, max_items)],
-        [*_move_lines(result), *_note_lines(level, result, summary, fewest)],
-        [tr("cli.digest", digest=result.digest)] if result.digest else [],  # a run on real servers has none
+        [*title_lines(run), *result_lines(run, summary.account, max_items)],
+        [*_move_lines(run.result), *_note_lines(run, summary, fewest)],
+        [tr("cli.digest", digest=run.result.digest)] if run.result.digest else [],  # a run on real servers has none
     )
 
 
 @in_level_words
-def _note_lines(level: Level, result: RunResult, summary: DebriefSummary, fewest: str) -> list[str]:
+def _note_lines(run: ScoredRun, summary: DebriefSummary, fewest: str) -> list[str]:
     """Return the notes on this run's stale reads, hidden costs, luck and ending, and any advice, but no lesson."""
-    ending = find_ending(level, result)
+    ending = find_ending(run)
     stale_reads = summary.allowed_stale_reads
     notes = (
         tr("account.stale-allowed", count=stale_reads) if stale_reads else "",
-        join_sentences(describe_hidden_costs(level, result), fewest),
+        join_sentences(describe_hidden_costs(run), fewest),
         join_sentences(summary.luck, tr_prose(ending.say).strip() if ending else ""),
         summary.advice,
     )

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from capgame.errors import BadInput
+from capgame.game.runs import PlannedRun
 from capgame.levels.index import level_key
 
 if TYPE_CHECKING:
@@ -38,7 +39,7 @@ def find_kept_shift(progress: Progress, level: Level) -> RewindableRun | None:
 
     try:
         choices = RunChoices(entry["offer"], entry["night"], tuple(entry["knobs"].items()), tuple(entry["moves"]))
-        run = RewindableRun.of(level, choices, int(entry["until_us"]))
+        run = RewindableRun.of(PlannedRun(level, choices), int(entry["until_us"]))
     except BadInput, TypeError, KeyError, ValueError, AttributeError:  # the save file may hold anything
         return None
     return run._replace(moves=tuple((at, replace(move, at=None)) for at, move in run.moves))

@@ -19,6 +19,7 @@ from textual.screen import Screen
 
 from capgame.errors import BadInput, Problem, sanitize, suggest_name
 from capgame.game.config import configure_run
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.index import full_name, level_key
@@ -435,7 +436,8 @@ class Navigator:
 
         async def prepare() -> None:
             jobs = self._scheduler.client(Priority.AHEAD)
-            await prepare_rows(jobs, self.campaign.level, shift.attempt.past.choices, self.campaign.unlocked)
+            run = PlannedRun(self.campaign.level, shift.attempt.past.choices)
+            await prepare_rows(jobs, run, self.campaign.unlocked)
             await prepare_account(jobs, self.campaign.level, choices_with_plan)
 
         if shift.is_attached and shift.game.options.prepares_result:
@@ -636,7 +638,7 @@ class Navigator:
         abandoned = message.played.race.rival_run if message.played else None
         opponent = campaign.opponent
         analysis = DebriefAnalysis(
-            campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
+            ScoredRun(campaign.level, result), best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
             went_back=message.went_back, earlier=earlier, last_try=last_try,
             abandoned=abandoned.choices if abandoned else None,
@@ -650,6 +652,6 @@ class Navigator:
         if offers_servers:
             from capgame.tui.real.campaign import suggest_backend
 
-            backend = suggest_backend(campaign.level, result)
+            backend = suggest_backend(ScoredRun(campaign.level, result))
         onward = find_way_on(campaign, owes_tutorial=self._owes_tutorial)
         await self._switch_to(DebriefScreen(analysis, onward=onward, played=message.played, backend=backend))

@@ -20,9 +20,9 @@ from capgame.analyses.plays import Measurements, PlayPoint, play_point
 from capgame.analyses.reruns.jobs import JobRunner, job
 from capgame.analyses.what_if import WhatIf
 from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
-from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_plays
 from capgame.records.best_known import Distinction
 from capgame.tui.engine.scheduler import JobClient
@@ -58,7 +58,7 @@ EARLIER_DESIGNS_MAX = 3  # rows beside that of the last try; more would push the
 class DebriefAnalysis:
     """Collects the results for one debrief. `report` and `trade_off` hold what can be shown so far.
 
-    `best` is the best earlier win, and `unlocked` names the offers to show. If the player `left` early, `result` is
+    `best` is the best earlier win, and `unlocked` names the offers to show. If the player `left` early, the result is
     what the run would have come to. `earlier` are the player's previous attempts, and `opponent` is a shared run of
     this night that they tried to beat. Without one, the rival is the `last_try` at this night, or else the run that
     they `abandoned` by rewinding. `designs` has their best result with each design on this night. A `level_tag`
@@ -67,8 +67,7 @@ class DebriefAnalysis:
 
     def __init__(
         self,
-        level: Level,
-        result: RunResult,
+        run: ScoredRun,
         *,
         best: WinScore | None,
         unlocked: Collection[str],
@@ -83,7 +82,9 @@ class DebriefAnalysis:
         designs: Sequence[RunResult] = (),
         level_tag: str = "",
     ) -> None:
-        self.level, self.result, self.watched = level, result, watched
+        level = run.loaded_level
+        result = run.result
+        self.run, self.result, self.watched = run, result, watched
         self._best, self._unlocked, self._left = best, unlocked, left
         self._achievements = tuple((achievement.name, achievement.description) for achievement in deeds)
         self._went_back, self.last_score = went_back, last_try.score if last_try else None
@@ -101,18 +102,18 @@ class DebriefAnalysis:
         self._row_points: Measurements = {}
         self._advice_points: Measurements = {}
         self.report: DebriefView = self._build_report()
-        yours = play_point(level, result, self._product)
+        yours = play_point(run, self._product)
         self._view = TradeOffView(
             level,
             next(part for part in yours.choices.config(level).parts if part.product == self._product),
             yours,
             pending=True,
-            earlier=tuple(run for run in earlier if run.position and level.debrief.frontier),
+            earlier=tuple(attempt for attempt in earlier if attempt.position and level.debrief.frontier),
         )
         self._opponent, rival = opponent, opponent.result if opponent else last_try
         if rival is not None:
             self._view = replace(
-                self._view, rival=play_point(level, rival, self._product), is_rival_shared=bool(opponent)
+                self._view, rival=play_point(ScoredRun(level, rival), self._product), is_rival_shared=bool(opponent)
             )
         self._view = replace(self._view, earlier_designs=self._other_designs(designs))
         self.outcome: Outcome | None = None  # None while the run is played again, or if that crashed
@@ -126,7 +127,8 @@ class DebriefAnalysis:
         shown = [(play.result.offer, play.result.knobs) for play in (self._view.yours, self._view.rival) if play]
         others = [result for result in results if (result.offer, result.knobs) not in shown]
         others.sort(key=lambda result: -result.score)
-        return tuple(play_point(self.level, result, self._product) for result in others[:EARLIER_DESIGNS_MAX])
+        runs = (ScoredRun(self.run.loaded_level, result) for result in others[:EARLIER_DESIGNS_MAX])
+        return tuple(play_point(run, self._product) for run in runs)
 
     @property
     def trade_off(self) -> TradeOffView:
@@ -135,7 +137,7 @@ class DebriefAnalysis:
         explored = tuple(point for choices, point in points.items() if choices not in self._known)
         advised = self._mistake.better if self._mistake else None
         failed = dict.fromkeys(choices.offer for choices, point in self.measured.items() if point is None)
-        mistake = self._mistake and describe_mistake(self.level, self.result, self._view.yours, self._mistake)
+        mistake = self._mistake and describe_mistake(self.run, self._view.yours, self._mistake)
         return replace(
             self._view, others=others, advised=advised, explored=explored, failed=tuple(failed), mistake=mistake or "",
             rival_name=self._rival_name, race_result=self._race_result,
@@ -163,7 +165,7 @@ class DebriefAnalysis:
     def is_plan_sound(self) -> bool:
         """Whether only the moves are left to change: the level has no other plan, or knows a win with this one."""
         own = self._view.yours.choices
-        if len(self.report.offers) < 2 and not self.level.plan_knobs:
+        if len(self.report.offers) < 2 and not self.run.level.plan_knobs:
             return True
         winners = [play.choices for play in self.trade_off.compared if play.won]
         if self._view.pending or not winners:  # trust the level's claims, which may be about other nights
@@ -173,7 +175,8 @@ class DebriefAnalysis:
     @cached_property
     def _claimed_winners(self) -> list[RunChoices]:
         """The plays that the level says win on this night. They are slow to resolve, and the footer asks often."""
-        return list(plays_on_night(self.level, winning_plays(self.level), self._view.yours.choices.seed))
+        level = self.run.loaded_level
+        return list(plays_on_night(level, winning_plays(level), self._view.yours.choices.seed))
 
     @property
     def hides_better_play(self) -> bool:
@@ -196,7 +199,9 @@ class DebriefAnalysis:
         """Return a what-if of the run. A player who asks for it has no more solution to be spoiled."""
         self.is_revealed = True
         self._add_points(self._advice_points)
-        return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product, self.measured)
+        return WhatIf(
+            self.run.planned.with_choices(self._view.yours.choices), self._unlocked, self._product, self.measured
+        )
 
     async def load_account(self, jobs: JobClient, on_change: Callable[[], None]) -> None:
         """Work out the run's harms and then their causes, calling `on_change` when either arrives.
@@ -214,8 +219,7 @@ class DebriefAnalysis:
             self.report = self._build_report()
             on_change()
 
-        choices = RunChoices.of_result(self.result, self.level)
-        show(await jobs.submit(job(account_for_result, self.level, choices, self.result.stopped_us), show))
+        show(await jobs.submit(job(account_for_result, self.run.planned, self.result.stopped_us), show))
         self._account_completed.set()
 
     async def wait_for_account(self) -> None:
@@ -228,12 +232,12 @@ class DebriefAnalysis:
         if not self._view.pending:
             return
         yours = self._view.yours
-        table = PlayTable(jobs, self.level, self._product)
+        table = PlayTable(jobs, self.run.loaded_level, self._product)
         comparison = await compare_run(table, yours, [offer.offer for offer in self.report.offers])
         distinction = await self._find_distinction(table, comparison.known)
         rival = self._view.rival
         if rival is None and self._abandoned is not None:
-            rival = await jobs.run(play_job(self.level, self._abandoned, self._product))
+            rival = await jobs.run(play_job(self.run.planned.with_choices(self._abandoned), self._product))
         self._known = comparison.known
         self._row_points = table.points
         self._add_points(table.points)
@@ -252,13 +256,13 @@ class DebriefAnalysis:
         """The screen may load the rows at the same time. The scheduler then runs each play once for both."""
         await self.load_rows(jobs)
         if self._view.distinction is not None:
-            progress.record_distinction(key, self._view.distinction, self.level.hash)
+            progress.record_distinction(key, self._view.distinction, self.run.level.hash)
 
     async def load_advice(self, jobs: JobRunner) -> None:
         """Find the decision with most to gain, after `load_rows` and `load_account`."""
         if self._is_advised or self.result.stars == 3 or self.result.stopped_us is not None or self.watched:
             return
-        table = PlayTable(jobs, self.level, self._product, self._row_points)
+        table = PlayTable(jobs, self.run.loaded_level, self._product, self._row_points)
         self._advice_points = table.points
         offers = tuple(sorted(self._unlocked))
         has_omission = any(item.omission for item in self.account.items)
@@ -272,7 +276,7 @@ class DebriefAnalysis:
     async def load_luck(self, jobs: JobRunner) -> None:
         """Add a remark to the report if the run was a lucky win, which loses on most other nights."""
         if self.result.won:
-            self._luck = describe_luck(await jobs.run(job(play_other_nights, self.level, self.result)) or {})
+            self._luck = describe_luck(await jobs.run(job(play_other_nights, self.run)) or {})
             self.report = self._build_report()
 
     def _add_points(self, points: Measurements) -> None:
@@ -290,7 +294,7 @@ class DebriefAnalysis:
 
     def _build_report(self) -> DebriefView:
         report = debrief_view(
-            self.result, self.level, self._best, self._unlocked, watched=self.watched,
+            self.run, self._best, self._unlocked, watched=self.watched,
             left=self._left, account=self.account, luck=self._luck, deeds=self._achievements,
             went_back=self._went_back,
         )  # fmt: skip
@@ -304,21 +308,21 @@ class DebriefAnalysis:
 
     async def load_other_causes(self, jobs: JobRunner) -> None:
         if self.report.other_causes and self.other_causes is None:
-            self.other_causes = await jobs.run(job(rerun_with_each_cause, self.level, self.result)) or ()
+            self.other_causes = await jobs.run(job(rerun_with_each_cause, self.run)) or ()
 
     async def rivals(self, jobs: JobRunner) -> tuple[CaseOption, ...]:
         """Return the other choices that would have cost a winner something, as examples to watch."""
         from capgame.views.playback.cases.example import list_rivals  # imported late, so that the debrief opens at once
 
         unlocked = tuple(sorted(self._unlocked))
-        return await jobs.run(job(list_rivals, self.level, self.result, unlocked)) or ()
+        return await jobs.run(job(list_rivals, self.run, unlocked)) or ()
 
     async def case_steps(self, jobs: JobRunner, source: CaseSource) -> tuple[CaseStep, ...] | None:
         from capgame.views.playback.cases.story import build_case
 
-        return await jobs.run(job(build_case, self.level, self.result, source))
+        return await jobs.run(job(build_case, self.run, source))
 
     async def diagram(self, jobs: JobRunner, source: CaseSource) -> SequenceView | None:
         from capgame.views.playback.cases.story import build_diagram
 
-        return await jobs.run(job(build_diagram, self.level, self.result, source))
+        return await jobs.run(job(build_diagram, self.run, source))

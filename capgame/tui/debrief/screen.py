@@ -15,8 +15,8 @@ from textual.widgets import OptionList
 
 from capgame.analyses.plays import PlayPoint
 from capgame.game.config import configure_run
-from capgame.game.headless import plan_knob_values
 from capgame.game.past import Moment, RewindableRun
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
 from capgame.levels.index import level_key
@@ -126,7 +126,7 @@ class DebriefScreen(WidgetScreen):
         backend: str = "",
     ) -> None:
         super().__init__()
-        self.use_words(analysis.level.words)
+        self.use_words(analysis.run.level.words)
         self._played, self._backend = played, backend
         self._findings, self._result = analysis, analysis.result
         self._onward, self._in_playground = onward or WayOn(), in_playground
@@ -288,7 +288,7 @@ class DebriefScreen(WidgetScreen):
 
     @property
     def _has_placement(self) -> bool:
-        return self._findings.level.placement is not None
+        return self._findings.run.level.placement is not None
 
     @property
     def _choose_again_label(self) -> str:
@@ -296,12 +296,12 @@ class DebriefScreen(WidgetScreen):
 
     @property
     def _hides_cause(self) -> bool:
-        return hides_cause(self._findings.level)
+        return hides_cause(self._findings.run.level)
 
     @property
     def _is_spoiled(self) -> bool:
         """Whether the result has revealed a cause that the player was meant to find."""
-        return bool(self.report.cause) and self.report.is_finished and not self._findings.level.forecast
+        return bool(self.report.cause) and self.report.is_finished and not self._findings.run.level.forecast
 
     @property
     def _selected_play(self) -> PlayPoint | None:
@@ -344,7 +344,9 @@ class DebriefScreen(WidgetScreen):
 
     @property
     def _returns_to_move(self) -> bool:
-        can_move = self._played is not None and bool(self._findings.level.moves.allow) and not self._findings.watched
+        can_move = (
+            self._played is not None and bool(self._findings.run.level.moves.allow) and not self._findings.watched
+        )
         return can_move and self.report.outcome == RunOutcome.LOST and self._findings.is_plan_sound
 
     @property
@@ -394,12 +396,13 @@ class DebriefScreen(WidgetScreen):
         """Take over the design of the selected row, if the row shows it."""
         play = self._selected_play
         if play is not None and play.design is not None and not self._findings.table.rows[self._row].hides_design:
-            self.game.campaign.set_plan(play.choices.offer, plan_knob_values(play.result, self._findings.level))
+            other = ScoredRun(self._findings.run.loaded_level, play.result)
+            self.game.campaign.set_plan(play.choices.offer, other.plan_knobs)
 
     def action_choose_again(self) -> None:
         """Stay on the night that the rows are about, to revise a design or unless the result has revealed its cause."""
         if self._has_placement or not (self._is_spoiled or self._findings.watched):
-            self.game.campaign.request_level(self._findings.level, "", self._result.seed)
+            self.game.campaign.request_level(self._findings.run.loaded_level, "", self._result.seed)
         self.action_brief(following=False)
 
     def action_brief(self, following: bool) -> None:
@@ -428,7 +431,7 @@ class DebriefScreen(WidgetScreen):
 
     def _play_with(self, offer: str) -> None:
         """Play the same night with an offer. One with settings goes to the choice page first, which shows them."""
-        level, campaign = self._findings.level, self.game.campaign
+        level, campaign = self._findings.run.loaded_level, self.game.campaign
         if self._has_placement or plan_knobs(configure_run(level, offer=offer)):
             campaign.request_level(level, "", self._result.seed)
             campaign.set_plan(offer, campaign.knobs(offer))
@@ -483,7 +486,8 @@ class DebriefScreen(WidgetScreen):
 
     def action_watch(self) -> None:
         if self._selected_play is not None:
-            watch_run(self, RewindableRun.of(self._findings.level, self._selected_play.choices), 0, self._play_on)
+            other = self._findings.run.planned.with_choices(self._selected_play.choices)
+            watch_run(self, RewindableRun.of(other), 0, self._play_on)
 
     def _play_on(self, played: PlayedRun, takeover: Takeover) -> None:
         """Resume a run. Only the player's own can be resumed tentatively, to come back here without a move."""
@@ -552,7 +556,7 @@ class DebriefScreen(WidgetScreen):
         from capgame.tui.sharing.screens import share_screen
 
         went_back = None if self.report.watched else self.report.rewound  # nobody played a watched run
-        self.app.push_screen(share_screen(self._findings.level, self._result, went_back))
+        self.app.push_screen(share_screen(self._findings.run, went_back))
 
     def action_back(self) -> None:
         """Close the details, then drop the selection, then leave."""

@@ -17,6 +17,7 @@ from capgame.analyses.what_if import DecisionKind, WhatIf
 from capgame.game.decisions import describe_timed_move
 from capgame.game.headless import RunChoices
 from capgame.game.past import Moment, RewindableRun
+from capgame.game.runs import PlannedRun
 from capgame.i18n import join_names, join_sentences, tr, tr_lazy
 from capgame.render.actions import WATCH
 from capgame.render.canvas import Canvas, ClickTarget
@@ -325,7 +326,7 @@ class WhatIfScreen(WidgetScreen):
             parts.draw_chart(canvas, self.what_if, self.measured)
 
     def _selected_run(self) -> RewindableRun:
-        return RewindableRun.of(self.what_if.level, self.what_if.choices(self.what_if.play))
+        return RewindableRun.of(PlannedRun(self.what_if.level, self.what_if.choices(self.what_if.play)))
 
     async def _measure_with(self, run: Callable[[RunChoices], Awaitable[PlayPoint | None]]) -> None:
         """Ask for one play at a time, so that the next is always the one nearest to the selection."""
@@ -346,12 +347,12 @@ class WhatIfScreen(WidgetScreen):
             self._show()
 
     async def _run_from_start(self, choices: RunChoices) -> PlayPoint | None:
-        return await self.jobs.run(play_job(self.what_if.level, choices, self.what_if.product))
+        return await self.jobs.run(play_job(PlannedRun(self.what_if.level, choices), self.what_if.product))
 
     async def _run_from_snapshot(self, choices: RunChoices) -> PlayPoint | None:
         """Have the keeper branch off at the play's first move that the dial's other plays don't share."""
         level, shared = self.what_if.level, self.what_if.shared_moves()
-        run = RewindableRun.of(level, choices)
+        run = RewindableRun.of(PlannedRun(level, choices))
         branch = run.moment(next((at for at, move in run.moves if move not in shared), self._followed_us))
         is_past = branch.at <= self._followed_us
         self._followed_us = max(self._followed_us, branch.at)

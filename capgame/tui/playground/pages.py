@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.levels.loader import load_text
 from capgame.playground.cleanup import (
     UNNAMED_LEVEL_ID,
@@ -35,5 +36,5 @@ def playground_debrief(stage: PlaygroundState, result: RunResult) -> DebriefScre
     built = stage.level
     level = load_text(export_level_text(stage, built.id, built.title, built.story, built.teaches), UNNAMED_LEVEL_ID)
     score, unattended = WinScore(result.stars, result.score), not result.moves_done
-    analysis = DebriefAnalysis(level, result, best=score, unlocked=[result.offer], watched=unattended)
+    analysis = DebriefAnalysis(ScoredRun(level, result), best=score, unlocked=[result.offer], watched=unattended)
     return DebriefScreen(analysis, in_playground=True)

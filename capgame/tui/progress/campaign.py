@@ -16,6 +16,7 @@ from capgame.errors import BadInput
 from capgame.game.config import configure_run, find_offer
 from capgame.game.placement import with_placement
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import PlannedRun
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr, tr_prose
 from capgame.levels.catalogue import Catalogue, find_level, load_main_campaign
@@ -226,7 +227,7 @@ class Campaign:
         from capgame.views.race import Race
 
         if self.opponent is not None and self.opponent.played_same_night(self.level, night):
-            plan = {"night": night, "offer": self.opponent.result.offer, "knobs": self.opponent.knobs}
+            plan = {"night": night, "offer": self.opponent.result.offer, "knobs": self.opponent.run.plan_knobs}
             return self.opponent.race(alike=self._matches_plan(plan, night))
         best = self._best_course()
         same_plan = self._matches_plan(best.get("run"), night)
@@ -291,7 +292,7 @@ class Campaign:
         if best is None or self.backend or not self._nights.allows(best.choices.seed):
             return None
         try:
-            run = RewindableRun.of(self.level, best.choices)
+            run = RewindableRun.of(PlannedRun(self.level, best.choices))
             for _, move in run.moves:
                 check_move(run.config, move)
         except BadInput:
@@ -389,8 +390,7 @@ class Campaign:
 
     def award_achievements(self, result: RunResult) -> tuple[Achievement, ...]:
         """Save and return the achievements newly earned by the run just recorded."""
-        from capgame.levels.layouts import as_placed
-        from capgame.levels.nights import draw_night
+        from capgame.game.runs import ScoredRun
         from capgame.records.achievements import RunEvidence, new_achievements
 
         level, best = self.level, self.progress.best(self.key)
@@ -399,10 +399,8 @@ class Campaign:
         for candidate in self._levels_in(ON_CALL_CAMPAIGN):
             if candidate.shipped:
                 acts[candidate.act] = (*acts.get(candidate.act, ()), self.progress.best(candidate.id).stars)
-        night = as_placed(draw_night(level, result.seed), result.knobs)
-        run = RunEvidence(
-            night, result, self.progress.tries(self.key), best.played, best.won, frozenset(won_with), acts,
-        )  # fmt: skip
+        tries = self.progress.tries(self.key)
+        run = RunEvidence(ScoredRun(level, result), tries, best.played, best.won, frozenset(won_with), acts)
         earned = new_achievements(run, self.progress.deeds)
         self.progress.earn([achievement.id for achievement in earned], result, self.key)
         return earned

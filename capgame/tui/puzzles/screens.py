@@ -401,19 +401,19 @@ class PuzzleScreen(WidgetScreen):
 async def show_violation(screen: PuzzleScreen, anomaly: Anomaly) -> None:
     from capgame.tui.puzzles.violation import violation_screen
 
-    night = await screen.jobs.run(job(run_as_level, screen.attempt.puzzle, screen.attempt.script))
-    if night is not None and screen.app.screen is screen:
-        screen.app.push_screen(violation_screen(*night, anomaly))
+    run = await screen.jobs.run(job(run_as_level, screen.attempt.puzzle, screen.attempt.script))
+    if run is not None and screen.app.screen is screen:
+        screen.app.push_screen(violation_screen(run, anomaly))
 
 
 async def share_attack(screen: PuzzleScreen) -> None:
     from capgame.tui.sharing.screens import share_screen
 
-    night = await screen.jobs.run(job(run_undefended, screen.attempt.puzzle, screen.attempt.script))
-    if night is None:
+    run = await screen.jobs.run(job(run_undefended, screen.attempt.puzzle, screen.attempt.script))
+    if run is None:
         screen.notify(tr("puzzles.cannot-share"), severity="warning", markup=False)
     elif screen.app.screen is screen:
-        screen.app.push_screen(share_screen(*night))
+        screen.app.push_screen(share_screen(run))
 
 
 class ScriptEvaluator:

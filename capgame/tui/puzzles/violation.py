@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from capgame.checkers.anomaly import Anomaly
-from capgame.game.results.schema import RunResult
-from capgame.levels.level import Level
+from capgame.game.runs import ScoredRun
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.case_screen import CaseScreen
 from capgame.tui.debrief.examples import Examples
@@ -24,6 +23,6 @@ class _ViolationExample(Examples):
         return [CaseOption(self._anomaly, anomaly_name(self._anomaly.kind, 1))]
 
 
-def violation_screen(level: Level, result: RunResult, anomaly: Anomaly) -> CaseScreen:
-    analysis = DebriefAnalysis(level, result, best=None, unlocked=[result.offer], watched=True)
+def violation_screen(run: ScoredRun, anomaly: Anomaly) -> CaseScreen:
+    analysis = DebriefAnalysis(run, best=None, unlocked=[run.result.offer], watched=True)
     return CaseScreen(_ViolationExample(analysis, anomaly))

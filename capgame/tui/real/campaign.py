@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.real import BACKENDS, check_supported, choose_offer, find_backend, installed, supported_offers
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.records.progress import Progress, TemporaryProgress
@@ -57,12 +57,13 @@ def planned_config(campaign: Campaign) -> RunConfig:
     return config
 
 
-def suggest_backend(level: Level, result: RunResult) -> str:
+def suggest_backend(run: ScoredRun) -> str:
     """Return an installed backend that can play this night, preferably with the same strategy; empty if none can.
 
     No server runs a user's own strategy, so "play it on etcd" would be untrue after one.
     """
-    if not all(is_built_in(part.strategy) for part in configure_run(level, offer=result.offer).parts):
+    if not all(is_built_in(part.strategy) for part in configure_run(run.loaded_level, offer=run.result.offer).parts):
         return ""
-    names = sorted(BACKENDS, key=lambda name: BACKENDS[name].strategy != result.strategy)
-    return next((name for name in names if installed(name) and supported_offers(level, name, result.seed)), "")
+    names = sorted(BACKENDS, key=lambda name: BACKENDS[name].strategy != run.result.strategy)
+    usable = (name for name in names if installed(name) and supported_offers(run.loaded_level, name, run.result.seed))
+    return next(usable, "")

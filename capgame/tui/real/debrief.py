@@ -20,6 +20,7 @@ from capgame.api.history_export import product_histories, write_histories
 from capgame.errors import BadInput, sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.script import TimedMoves
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
@@ -99,7 +100,7 @@ class RealDebriefScreen(WidgetScreen):
             if run.stopped_us < session.duration:
                 self._remark = self._notes[0]
             elif result is not None:
-                self._lesson, self._shows_lesson = lesson_view(session.level, result).aha, result.stars == 3
+                self._lesson, self._shows_lesson = lesson_view(ScoredRun(session.level, result)).aha, result.stars == 3
             real = self._column(session.server, result, tr("servers.inconclusive"), self._account)
             self._columns = [real, RunColumn(tr("servers.simulator"), placeholder="…")]
             moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
@@ -117,12 +118,13 @@ class RealDebriefScreen(WidgetScreen):
     ) -> RunColumn:
         if result is None or self._run.session is None:
             return RunColumn(name, placeholder=placeholder)
-        return RunColumn(name, debrief_view(result, self._run.session.simulated_config.level, account=account))
+        run = ScoredRun(self._run.session.simulated_config.level, result)
+        return RunColumn(name, debrief_view(run, account=account))
 
     def _view_of(self, result: RunResult) -> TradeOffView:
         assert self._run.session is not None
         config = self._run.session.simulated_config
-        return TradeOffView(config.level, config, play_point(config.level, result, config.product))
+        return TradeOffView(config.level, config, play_point(ScoredRun(config.level, result), config.product))
 
     async def _simulate(self, moves: TimedMoves) -> RunResult | None:
         session, until_us = self._run.session, self._run.stopped_us

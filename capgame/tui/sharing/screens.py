@@ -8,14 +8,13 @@ from dataclasses import replace
 from functools import partial
 
 from capgame.errors import CapgameError, Undecided, sanitize
-from capgame.game.headless import RunChoices
 from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.answers import without_answers
 from capgame.levels.index import level_key
-from capgame.levels.level import Level
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import without_later_codes
 from capgame.records.share_text import format_outcome
@@ -43,49 +42,48 @@ PROGRESS_INTERVAL_S = 0.25
 CODE_SOURCE_NAME = "code"  # names the input in error messages
 
 
-def share_screen(level: Level, result: RunResult, went_back: bool | None = None) -> ShareScreen:
+def share_screen(run: ScoredRun, went_back: bool | None = None) -> ShareScreen:
     """Return a page that shows the run's share code and copies it to the clipboard."""
-    if not result.digest:
+    if not run.result.digest:
         waiting = CodeView(tr("shared.title"), CodeState.PLAYING, (tr("game.making-code"),))
-        return ShareScreen(waiting, partial(_replay_and_copy_code, level=level, result=result, went_back=went_back))
-    view = replace(own_code_view(result, level, tr("game.sending")), line="")
-    send = partial(_copy_code, level=level, result=result, went_back=went_back)
+        return ShareScreen(waiting, partial(_replay_and_copy_code, run=run, went_back=went_back))
+    view = replace(own_code_view(run, tr("game.sending")), line="")
+    send = partial(_copy_code, run=run, went_back=went_back)
     return ShareScreen(view, send)
 
 
-async def _replay_and_copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
+async def _replay_and_copy_code(screen: ShareScreen, run: ScoredRun, went_back: bool | None) -> None:
     """Play the run again with all its final reads, which a code's digest covers."""
     sessions: list[Session] = []
-    choices = RunChoices.of_result(result, level)
-    task = asyncio.ensure_future(run_in_thread(choices.run, level, begun=sessions.append))
+    task = asyncio.ensure_future(run_in_thread(run.planned.play, begun=sessions.append))
     while not (await asyncio.wait([task], timeout=PROGRESS_INTERVAL_S))[0]:
         progress = tr("game.replayed-to", time=format_clock(sessions[0].now if sessions else 0, tenths=False))
         screen.show_view(CodeView(tr("shared.title"), CodeState.PLAYING, (tr("game.making-code"), progress)))
-    await _copy_code(screen, level, task.result().result, went_back)
+    await _copy_code(screen, ScoredRun(run.loaded_level, task.result().result), went_back)
 
 
-async def _copy_code(
-    screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None, notice: str = ""
-) -> None:
+async def _copy_code(screen: ShareScreen, run: ScoredRun, went_back: bool | None, notice: str = "") -> None:
     """Show the run's share code with any `notice`, and copy it to the clipboard."""
+    level = run.loaded_level
+    result = run.result
     platform = screen.game.platform
     earned = screen.game.campaign.progress.for_text(level).distinctions(level_key(level))
-    known = next((run.known for run in earned if (run.night, run.score) == (result.seed, result.score)), None)
+    known = next((best.known for best in earned if (best.night, best.score) == (result.seed, result.score)), None)
     challenge = without_answers(level)
-    shared = level if screen.has_answers else challenge
+    shared = run if screen.has_answers else ScoredRun(challenge, result)
     about_answers = ""
     file_contents = ""
     if challenge is not level:
-        screen.offer_answers(partial(_copy_code, screen, level, result, went_back, notice))
+        screen.offer_answers(partial(_copy_code, screen, run, went_back, notice))
         about_answers = tr("answers.included" if screen.has_answers else "answers.left-out")
         file_contents = tr("answers.in-file" if screen.has_answers else "answers.not-in-file")
 
     sent = tr("site.link-sent" if platform.site and not platform.desktop else "game.sent")
     view = own_code_view(
-        result, shared, sent, site=platform.site, bare=not platform.desktop, went_back=went_back, best_known=known
+        shared, sent, site=platform.site, bare=not platform.desktop, went_back=went_back, best_known=known
     )
     sentences = tuple(filter(None, (*view.sentences, about_answers, notice)))
-    screen.offer_files(shared, result, went_back, file_contents)
+    screen.offer_files(shared, went_back, file_contents)
     screen.show_view(replace(view, sentences=sentences))
     screen.app.copy_to_clipboard(view.line)
 
@@ -111,7 +109,7 @@ async def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
         notice = ""
         if result.score != best.score:
             notice = tr("game.rules-changed", today=tr("game.other-score", score=result.score, score2=best.score))
-        await _copy_code(page, edition, result, campaign.results.best_went_back(campaign.key), notice)
+        await _copy_code(page, ScoredRun(edition, result), campaign.results.best_went_back(campaign.key), notice)
 
     title = tr("game.share-best")
     initial_view = CodeView(
@@ -124,7 +122,7 @@ async def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
 
 def _played_run(replay: Replay, options: PlayerOptions, result: RunResult | None = None) -> PlayedRun:
     """Convert a verified replay to a run that can be looked back at and resumed."""
-    past = RewindableRun.of(load_replay_level(replay), replay.choices, replay.until_us)
+    past = RewindableRun.of(PlannedRun(load_replay_level(replay), replay.choices), replay.until_us)
     return PlayedRun.of_script(past, options, result)
 
 
@@ -149,9 +147,9 @@ def open_replay(screen: CodeScreen, replay: Replay, view: CodeView, *, autoplay:
 def offer_run(screen: CodeScreen, replay: Replay, view: CodeView) -> None:
     """Offer to take on a replayed run, and to watch it unless that would give an attack away."""
     assert view.result is not None, "the run must have been replayed"
-    opponent = Opponent(load_replay_level(replay), view.result, view.player)
+    opponent = Opponent(ScoredRun(load_replay_level(replay), view.result), view.player)
     label = tr("puzzles.defend-it" if view.is_attack else "rival.take-on")
-    screen.offer(GO_ON, lambda: screen.app.post_message(OpenLevel(opponent.level, opponent)), label)
+    screen.offer(GO_ON, lambda: screen.app.post_message(OpenLevel(opponent.run.loaded_level, opponent)), label)
     if not view.is_attack:
         screen.offer(WATCH, partial(open_replay, screen, replay, view, autoplay=True))
     if view.design:

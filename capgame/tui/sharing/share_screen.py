@@ -10,9 +10,8 @@ from functools import partial
 from textual.binding import Binding
 
 from capgame.errors import describe_os_error, sanitize
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.level import Level
 from capgame.records.replay_file import REPLAY_SUFFIX, format_replay
 from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.saving import save_for_sending
@@ -42,11 +41,11 @@ class ShareScreen(CodeScreen):
     def show_view(self, view: CodeView) -> None:
         super().show_view(replace(view, files=tuple(self._saved.values())))
 
-    def offer_files(self, level: Level, result: RunResult, went_back: bool | None, contents: str) -> None:
+    def offer_files(self, run: ScoredRun, went_back: bool | None, contents: str) -> None:
         """Let the player save the run. `contents`, unless empty, says of each saved file whether it has the answers."""
         self._contents = contents
-        self._stem = f"{level.id}-{result.seed.strip()}-{result.score}"
-        self._replay = format_replay(result, level, went_back)
+        self._stem = f"{run.loaded_level.id}-{run.result.seed.strip()}-{run.result.score}"
+        self._replay = format_replay(run, went_back)
 
     def offer_answers(self, share_again: Callable[[], Awaitable[None]]) -> None:
         """Let the player change `has_answers`, and call `share_again` after each change."""

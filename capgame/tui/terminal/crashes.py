@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from capgame import __version__
 from capgame.errors import Crashed, shorten
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.runtime.files import write_atomically
 from capgame.runtime.updates import Updated
@@ -52,7 +53,7 @@ def replay_command(session: Session | None) -> str:
         return "capgame week"  # a week resumes from the save file
     with suppress(Exception):  # a broken session may be unable to describe itself
         result = dataclasses.replace(build_result(session), outcome=RunOutcome.PENDING)
-        return self_contained_command(session.level, partial(command_for_result, result, session.level))
+        return self_contained_command(session.level, partial(command_for_result, ScoredRun(session.level, result)))
     return ""
 
 

@@ -17,6 +17,7 @@ from capgame.game.results.schema import (
     standing_anomalies,
     worst_product_index,
 )
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr
 from capgame.levels.level import Level
@@ -40,30 +41,31 @@ class EndingText(NamedTuple):
 
 
 @in_level_words
-def describe_ending(level: Level, result: RunResult) -> EndingText:
+def describe_ending(run: ScoredRun) -> EndingText:
     """Describe how the run ended. With several products, describe and name the one that did worst."""
-    (lead_id, product_lead_id), sentence = _lead_ids_and_sentence(level, result)
-    at = format_seconds(round(result.virtual_s * 1_000_000))
-    if not result.products:
+    (lead_id, product_lead_id), sentence = _lead_ids_and_sentence(run)
+    at = format_seconds(round(run.result.virtual_s * 1_000_000))
+    if not run.result.products:
         return EndingText(tr(lead_id, at=at), sentence)
-    return EndingText(tr(product_lead_id, at=at, product=weakest_product(result)), sentence)
+    return EndingText(tr(product_lead_id, at=at, product=weakest_product(run.result)), sentence)
 
 
 @in_level_words
-def describe_broken_limits(level: Level, result: RunResult) -> str:
+def describe_broken_limits(run: ScoredRun) -> str:
     """Name each contract and limit that a lost run broke, in the meters' units; "" for any other run.
 
     Of several products, those with a broken contract come first, and then the weakest.
     """
+    result = run.result
     if result.outcome is not RunOutcome.LOST:
         return ""
     if not result.products:
-        return _describe_broken_limits_of(level, result)
+        return _describe_broken_limits_of(run.level, result)
     lost = [product for product in result.products if product.outcome is RunOutcome.LOST]
     lost.sort(key=lambda product: ("broken" not in product.contracts.values(), product.score))
     sentences = []
     for product in lost:
-        limits = _describe_broken_limits_of(level_of_product(level, product.name), product)
+        limits = _describe_broken_limits_of(level_of_product(run.level, product.name), product)
         sentences.append(tr("account.in-product", product=product.name, limits=limits))
     return join_sentences(*sentences)
 
@@ -114,8 +116,9 @@ def weakest_product(result: RunResult) -> str:
     return result.products[worst_product_index(result.products)].name if result.products else ""
 
 
-def _lead_ids_and_sentence(level: Level, result: RunResult) -> tuple[tuple[str, str], str]:
+def _lead_ids_and_sentence(run: ScoredRun) -> tuple[tuple[str, str], str]:
     """Return the lead's message ids (without and with a product name) and the sentence."""
+    result = run.result
     uptime = result.uptime.overspent
     truth = result.truth.overspent
     if result.outcome is RunOutcome.PENDING:
@@ -123,7 +126,7 @@ def _lead_ids_and_sentence(level: Level, result: RunResult) -> tuple[tuple[str, 
     if result.won:
         return ("causes.kept", "causes.product-kept"), _describe_win(result)
     if uptime and truth:
-        sentence = join_statements(_describe_uptime_spent(result), _describe_correctness_spent(level, result))
+        sentence = join_statements(_describe_uptime_spent(result), _describe_correctness_spent(run))
         return ("causes.lost-both", "causes.product-lost-both"), sentence
     if uptime:
         none_wrong = Statement(
@@ -132,7 +135,7 @@ def _lead_ids_and_sentence(level: Level, result: RunResult) -> tuple[tuple[str, 
         sentence = join_statements(_describe_uptime_spent(result), none_wrong)
         return ("causes.lost-uptime", "causes.product-lost-uptime"), sentence
     if truth:
-        return ("causes.lost-truth", "causes.product-lost-truth"), _describe_correctness_spent(level, result)
+        return ("causes.lost-truth", "causes.product-lost-truth"), _describe_correctness_spent(run)
     return ("causes.lost-contract", "causes.product-lost-contract"), _describe_broken_contract(result)
 
 
@@ -160,9 +163,9 @@ def displayed_uptime_budget(uptime: UptimeResult) -> float:
     return uptime.budget if uptime.spent % 1 else int(uptime.budget)
 
 
-def weakest_product_level(level: Level, result: RunResult) -> Level:
+def weakest_product_level(run: ScoredRun) -> Level:
     """Return the level of the product that the result is about."""
-    return level_of_product(level, weakest_product(result))
+    return level_of_product(run.level, weakest_product(run.result))
 
 
 def level_of_product(level: Level, name: str) -> Level:
@@ -172,13 +175,13 @@ def level_of_product(level: Level, name: str) -> Level:
 
 
 @in_level_words
-def correctness_usage(level: Level, result: RunResult) -> CorrectnessUsage:
-    return result_correctness(weakest_product_level(level, result), result)
+def correctness_usage(run: ScoredRun) -> CorrectnessUsage:
+    return result_correctness(weakest_product_level(run), run.result)
 
 
-def _describe_correctness_spent(level: Level, result: RunResult) -> str:
-    claim = ChargedTotal(weakest_product(result), (), len(standing_anomalies(result)), result.truth.spent)
-    return Statement(tr("causes.cost", usage=describe_usage(correctness_usage(level, result))), claim)
+def _describe_correctness_spent(run: ScoredRun) -> str:
+    claim = ChargedTotal(weakest_product(run.result), (), len(standing_anomalies(run.result)), run.result.truth.spent)
+    return Statement(tr("causes.cost", usage=describe_usage(correctness_usage(run))), claim)
 
 
 def _describe_broken_contract(result: RunResult) -> str:

@@ -6,12 +6,10 @@ from typing import NamedTuple
 
 from capgame.analyses.account.causes import Omission
 from capgame.errors import BadInput
-from capgame.game.headless import RunChoices
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.levels.expectations import ClaimHeld, Expectation
-from capgame.levels.level import Level
 from capgame.levels.sections.rules import Ending
 
 
@@ -25,18 +23,19 @@ class LessonView(NamedTuple):
     rule: str = ""  # what the level teaches, whatever the run
 
 
-def lesson_view(level: Level, result: RunResult, luck: str = "", omission: Omission | None = None) -> LessonView:
+def lesson_view(run: ScoredRun, luck: str = "", omission: Omission | None = None) -> LessonView:
     """Return the closing text. `omission` is the one behind the account's main item, if any.
 
     `luck` says how a lucky win goes on other nights. It comes first in every version of the text.
     """
+    level = run.level
     rule, general = tr_prose(level.teaches).strip(), tr_prose(level.debrief.aha).strip()
     if level.debrief.frontier and general:  # there the insight is the rule in other words, not an example of it
         rule = ""
-    if ending := find_ending(level, result):
+    if ending := find_ending(run):
         aha = tr_prose(ending.say).strip()
         with_rule = join_sentences(aha, _as_general(rule))
-    elif omission and result.stars < 3:  # the level's own lesson is about a harder mistake
+    elif omission and run.result.stars < 3:  # the level's own lesson is about a harder mistake
         with_rule = _omission_lesson(omission)
         aha = join_sentences(with_rule, _as_general(general))
     else:
@@ -50,25 +49,25 @@ def lesson_view(level: Level, result: RunResult, luck: str = "", omission: Omiss
     )
 
 
-def find_ending(level: Level, result: RunResult) -> Ending | None:
+def find_ending(run: ScoredRun) -> Ending | None:
     """Return the first ending whose conditions the run meets. A run that was stopped early has none."""
-    if result.outcome is RunOutcome.PENDING:
+    if run.result.outcome is RunOutcome.PENDING:
         return None
-    for ending in level.debrief.endings:
-        claims_hold = all(isinstance(Expectation.parse(text).judge(result), ClaimHeld) for text in ending.when)
-        if claims_hold and all(_ended_with(level, result, name, value) for name, value in ending.knobs):
+    for ending in run.level.debrief.endings:
+        claims_hold = all(isinstance(Expectation.parse(text).judge(run.result), ClaimHeld) for text in ending.when)
+        if claims_hold and all(_ended_with(run, name, value) for name, value in ending.knobs):
             return ending
     return None
 
 
-def _ended_with(level: Level, result: RunResult, name: str, value: str) -> bool:
+def _ended_with(run: ScoredRun, name: str, value: str) -> bool:
     """Return whether a knob had this value at the end of the shift, as preset, planned or tuned."""
-    parts = RunChoices.of_result(result, level).config(level).parts
+    parts = run.planned.config().parts
     config = next(part for part in parts if name.startswith(part.begins))
     knob = config.declared_knobs.get(name.removeprefix(config.begins))
     if knob is None:
         return False
-    tuned = dict(filter(None, (played.move.knob_change for played in result.moves_done)))
+    tuned = dict(filter(None, (played.move.knob_change for played in run.result.moves_done)))
     final = knob.parse(tuned[name]) if name in tuned else config.settings[knob.name]
     try:
         return final == knob.parse(value)

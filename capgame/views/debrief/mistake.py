@@ -6,17 +6,15 @@ from capgame.analyses.changes import Change, Mistake, added_moves
 from capgame.analyses.plays import PlayPoint, timed_moves
 from capgame.analyses.what_if import DecisionKind
 from capgame.game.decisions import describe_knob
-from capgame.game.headless import plan_knob_values
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import join_sentences, tr
-from capgame.levels.level import Level
 from capgame.values.units import format_clock
 from capgame.views.analysis.claims import RivalScore, Statement
 
 
-def describe_mistake(level: Level, result: RunResult, own: PlayPoint, mistake: Mistake) -> str:
+def describe_mistake(run: ScoredRun, own: PlayPoint, mistake: Mistake) -> str:
     """Name the decision and what it can gain, but not the better value."""
-    decision, better = _name_decision(level, result, own, mistake.change), mistake.better
+    decision, better = _name_decision(run, own, mistake.change), mistake.better
     if better is None:
         return tr("whatif.mistake-several", decision=decision)
     worth = f"{'★' * better.stars}\N{NO-BREAK SPACE}{better.score}"
@@ -30,7 +28,7 @@ def describe_mistake(level: Level, result: RunResult, own: PlayPoint, mistake: M
     return Statement(text, RivalScore(better.choices, better.score))
 
 
-def _name_decision(level: Level, result: RunResult, own: PlayPoint, change: Change) -> str:
+def _name_decision(run: ScoredRun, own: PlayPoint, change: Change) -> str:
     decision = change.decision
     match decision.kind:
         case DecisionKind.STRATEGY if decision.name:
@@ -40,8 +38,8 @@ def _name_decision(level: Level, result: RunResult, own: PlayPoint, change: Chan
         case DecisionKind.PLACEMENT:
             return tr("whatif.name-placement")
         case DecisionKind.SETTING:
-            value = plan_knob_values(result, level).get(decision.name) or tr("whatif.unset")
-            return tr("whatif.name-setting", setting=describe_knob(level, decision.name, value))
+            value = run.plan_knobs.get(decision.name) or tr("whatif.unset")
+            return tr("whatif.name-setting", setting=describe_knob(run.level, decision.name, value))
         case DecisionKind.NEW_MOVE:
             added = added_moves(change, own)
             at = format_clock(min(move.at or 0 for move in added), tenths=False)

@@ -10,8 +10,8 @@ from capgame.analyses.correctness import ANY_KIND, result_correctness
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.config import build_workload
 from capgame.game.results.schema import RunResult, product_results, standing_anomalies
+from capgame.game.runs import ScoredRun
 from capgame.i18n import in_level_words, join_sentences, punctuate, tr
-from capgame.levels.layouts import as_placed
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.sim.workloads import WORKLOADS
 from capgame.strategies.mechanisms import REPEATS
@@ -26,24 +26,24 @@ IMBALANCE_KINDS = (*REPEATS, AnomalyKind.LOST_ADD, AnomalyKind.MONEY_LOST)
 
 
 @in_level_words
-def result_items(level: Level, result: RunResult, account: Account) -> tuple[ItemView, ...]:
+def result_items(run: ScoredRun, account: Account) -> tuple[ItemView, ...]:
     """Word the items in the units of their products' meters."""
     prices = {}
-    for name, part in product_results(result).items():
-        usage = result_correctness(level_of_product(level, name), part)
+    for name, part in product_results(run.result).items():
+        usage = result_correctness(level_of_product(run.level, name), part)
         if usage.unit and not usage.other:
             prices[name] = usage.unit.price
-    return item_views(account, as_placed(level, result.knobs), prices)
+    return item_views(account, run.level, prices)
 
 
 @in_level_words
-def count_harms(level: Level, result: RunResult) -> str:
+def count_harms(run: ScoredRun) -> str:
     """Return "181 failed requests and 89 lost seats", or "" if there were none. It needs no account."""
-    parts = product_results(result)
+    parts = product_results(run.result)
     failed = sum(part.uptime.offered - part.uptime.in_time for part in parts.values())
     wrong = Counter[str]()
     for name, part in parts.items():
-        usage = result_correctness(level_of_product(level, name), part)
+        usage = result_correctness(level_of_product(run.level, name), part)
         kind = usage.unit.kind if usage.unit and not usage.other else ANY_KIND
         wrong[kind] += sum(bool(anomaly.price) for anomaly in part.anomalies)
     return describe_counts(failed, wrong)
@@ -55,30 +55,30 @@ def names_sessions(level: Level) -> bool:
 
 
 @in_level_words
-def illustrate_item(level: Level, result: RunResult, item: Item) -> str:
+def illustrate_item(run: ScoredRun, item: Item) -> str:
     """Return what the details add to an item: what it meant to customers, and the checker's words."""
-    meanings = WORKLOADS[level_of_product(level, item.product).workload.kind].words.harms
+    meanings = WORKLOADS[level_of_product(run.level, item.product).workload.kind].words.harms
     message_id = meanings.get(item.kind) if item.kind else None
     meaning = punctuate("{}.", tr(message_id, count=item.count)) if message_id else ""
-    if not names_sessions(level):
+    if not names_sessions(run.level):
         return meaning
-    example = _quote_checker(result, item) if can_quote_checker(level) else describe_first_case(level, result, item)
+    example = _quote_checker(run.result, item) if can_quote_checker(run.level) else describe_first_case(run, item)
     return join_sentences(meaning, example)
 
 
 @in_level_words
-def describe_first_case(level: Level, result: RunResult, item: Item) -> str:
+def describe_first_case(run: ScoredRun, item: Item) -> str:
     """Return what happened to the first customer of an item, as the pager says it; "" for failed requests."""
     if not item.anomalies or item.first_operation is None:
         return ""
     if isinstance(item.reason, DirtyReads):  # the reason has said it
         return ""
     anomaly = item.anomalies[0]
-    part = product_results(result)[item.product]
+    part = product_results(run.result)[item.product]
     for wrong in standing_anomalies(part):
         if wrong.dirty_read and wrong.operations == anomaly.operations:  # this customer's answer was correct
             return punctuate("{}.", tr("mechanisms.dirty-contradicted", example=summarize_dirty_read(wrong.dirty_read)))
-    own_level = level_of_product(level, item.product)
+    own_level = level_of_product(run.level, item.product)
     sentence = describe_incident(own_level.workload, anomaly, item.first_operation)
     # Without the replicas' reports, a wrong sum doesn't show which update is to blame.
     is_blamed_for_sum = anomaly.kind in IMBALANCE_KINDS and item.first_operation.f not in READ_OPERATIONS
@@ -100,11 +100,11 @@ def _quote_checker(result: RunResult, item: Item) -> str:
 
 
 @in_level_words
-def describe_hidden_costs(level: Level, result: RunResult) -> str:
+def describe_hidden_costs(run: ScoredRun) -> str:
     """Mention weights, replicas that still disagree, losses under another name, and the harm that was free."""
     sentences = []
-    for name, part in product_results(result).items():
-        own_level = level_of_product(level, name)
+    for name, part in product_results(run.result).items():
+        own_level = level_of_product(run.level, name)
         diverged = tr("summary.diverged", count=part.ledger.diverged) if part.ledger.diverged else ""
         is_under_other_name = part.ledger.lost and part.ledger.exact and AnomalyKind.DIVERGED_WRITE in part.counts
         lost = tr("summary.lost", count=part.ledger.lost) if is_under_other_name else ""

@@ -11,6 +11,7 @@ from capgame.analyses.plays import PlayPoint, timed_moves, unbeaten_plays
 from capgame.game.config import RunConfig, build_workload
 from capgame.game.decisions import describe_knob, describe_timed_move
 from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, punctuate, tr, tr_prose
 from capgame.levels.level import Level
@@ -163,7 +164,7 @@ class TradeOffView:
     def describe(self, point: PlayPoint, *, names_placement: bool = True) -> str:
         """Return `crdt (freeze n3 at 0:22), won ★★★ 869`."""
         if names_placement or point.placement == self.yours.placement:
-            decisions = tr("screens.semicolon").join(describe_play(self.level, point.choices))
+            decisions = tr("screens.semicolon").join(describe_play(PlannedRun(self.level, point.choices)))
         else:
             decisions = tr("placement.another-with-moves" if point.choices.moves else "placement.another")
         play = punctuate("{} ({})", point.choices.offer, decisions)
@@ -193,9 +194,10 @@ def describe_hidden_loss(point: PlayPoint) -> str:
     return f"✕ {join_names(reasons, '')}" if reasons else ""
 
 
-def describe_play(level: Level, choices: RunChoices) -> list[str]:
+def describe_play(run: PlannedRun) -> list[str]:
     """Return a play's placement, its changed settings and its moves."""
+    level = run.loaded_level
     start = {PLACE: format_placement(level.placement.start)} if level.placement else {}
-    settings = [describe_knob(level, name, value) for name, value in (start | dict(choices.knobs)).items()]
-    moves = [describe_timed_move(move.text, move.at or 0) for move in timed_moves(choices)]
+    settings = [describe_knob(level, name, value) for name, value in (start | dict(run.choices.knobs)).items()]
+    moves = [describe_timed_move(move.text, move.at or 0) for move in timed_moves(run.choices)]
     return [*settings, *moves] or [tr("screens.no-moves")]

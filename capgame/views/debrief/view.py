@@ -21,13 +21,13 @@ from capgame.game.results.schema import (
     product_results,
     standing_counts,
 )
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import punctuate, tr, tr_prose, tr_term
 from capgame.levels.campaign import position_label
-from capgame.levels.layouts import as_placed
 from capgame.levels.level import Level
-from capgame.levels.nights import cause_for_seed, draw_night, varies_by_night
+from capgame.levels.nights import cause_for_seed
 from capgame.levels.offer_names import display_order, offer_names_by_product
 from capgame.levels.sections.offers import Offer
 from capgame.sim.moves import MoveKind
@@ -62,14 +62,15 @@ class OfferView:
 
 
 def offer_views(
-    level: Level, result: RunResult, unlocked: Collection[str] | None = None, *, fresh: bool = False
+    run: ScoredRun, unlocked: Collection[str] | None = None, *, fresh: bool = False
 ) -> tuple[OfferView, ...]:
     """Return the played offer and those that are unlocked (None: all), in the chooser's order. `fresh` marks those
     that a first win has just unlocked."""
-    if level.products and not result.products:  # a result that was stored without its per-product lists
+    result = run.result
+    if run.level.products and not result.products:  # a result that was stored without its per-product lists
         return ()
     views: list[OfferView] = []
-    for offer, name in alternative_offers(level, result.offer, weakest_product(result)):
+    for offer, name in alternative_offers(run.level, result.offer, weakest_product(result)):
         chosen = name == result.offer
         if unlocked is None or name in unlocked or chosen:
             views.append(
@@ -185,7 +186,7 @@ class DebriefView:
 
 
 def debrief_view(
-    result: RunResult, level: Level, best: WinScore | None = None,
+    run: ScoredRun, best: WinScore | None = None,
     unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
     account: Account | None = None, luck: str = "", deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
 ) -> DebriefView:  # fmt: skip
@@ -193,13 +194,12 @@ def debrief_view(
 
     Without an `account`, or with one that has no items yet, it only counts the harms.
     """
+    level = run.level
+    result = run.result
     account = account or Account()
-    if varies_by_night(level):
-        level = draw_night(level, result.seed)
-    level = as_placed(level, result.knobs)
-    end = describe_ending(level, result)
+    end = describe_ending(run)
     first_win = result.won and best is None and not watched
-    offers = offer_views(level, result, unlocked, fresh=first_win)
+    offers = offer_views(run, unlocked, fresh=first_win)
     return DebriefView(
         title=tr_prose(level.title),
         level_number=position_label(level),
@@ -216,23 +216,23 @@ def debrief_view(
         sentence=end.sentence,
         uptime=_final_budget_view(tr("common.uptime"), result.uptime),
         truth=_final_budget_view(tr("common.truth"), result.truth),
-        harm=correctness_usage(level, result),
+        harm=correctness_usage(run),
         offered=result.uptime.offered,
         counts=tuple((status, getattr(result.uptime, status.name.lower())) for status in ResponseStatus),
         wrong_counts=tuple(standing_counts(result).items()),
         contracts=tuple((tr_term(name.replace("-", " ")), state == "kept") for name, state in result.contracts.items()),
         availability_bar=availability_segments(result),
         ceilings=_availability_bounds(result.uptime),
-        broken_limits=describe_broken_limits(level, result),
-        items=result_items(level, result, account),
-        examples=tuple(illustrate_item(level, result, item) for item in account.items),
-        account_placeholder=_account_placeholder(level, result, account),
+        broken_limits=describe_broken_limits(run),
+        items=result_items(run, account),
+        examples=tuple(illustrate_item(run, item) for item in account.items),
+        account_placeholder=_account_placeholder(run, account),
         is_account_pending=not account.is_complete,
-        hidden_costs=describe_hidden_costs(level, result),
-        lesson=lesson_view(level, result, luck, account.omission),
+        hidden_costs=describe_hidden_costs(run),
+        lesson=lesson_view(run, luck, account.omission),
         duration=level.duration_us,
         seconds=_seconds_of_all_products(result),
-        faults=_fault_spans(level, result),
+        faults=_fault_spans(run),
         moves=tuple(MoveMark(move.at_us, move.text, True) for move in result.moves_done),
         offers=offers,
         hints=tuple(map(tr_prose, level.hints)),
@@ -243,9 +243,9 @@ def debrief_view(
     )
 
 
-def _account_placeholder(level: Level, result: RunResult, account: Account) -> str:
+def _account_placeholder(run: ScoredRun, account: Account) -> str:
     """Return the count of harms that stands in for an account without items, or else ""."""
-    counts = count_harms(level, result)
+    counts = count_harms(run)
     if account.items or not counts:
         return ""
     return punctuate("{}: {}", counts, tr("account.not-measured" if account.is_complete else "account.pending"))
@@ -311,36 +311,36 @@ def _second_view(rows: Sequence[TimelineRow]) -> SecondView:
     return SecondView(offered, max(0, in_time - wrong), late, max(0, offered - in_time - late), wrong)
 
 
-def _fault_spans(level: Level, result: RunResult) -> tuple[FaultSpan, ...]:
-    topology = build_topology(level)
+def _fault_spans(run: ScoredRun) -> tuple[FaultSpan, ...]:
+    topology = build_topology(run.level)
     # A result doesn't record who led when, so a tie between two sides goes to the first node's.
-    starts = [FaultStart(fault, fault.target, topology.nodes[0]) for fault in level.effective_faults]
-    named = zip(level.effective_faults, timeline_labels(starts, topology), strict=True)
+    starts = [FaultStart(fault, fault.target, topology.nodes[0]) for fault in run.level.effective_faults]
+    named = zip(run.level.effective_faults, timeline_labels(starts, topology), strict=True)
     spans = [
-        FaultSpan(name, fault.spec.drawn_as, fault.at, _fault_end_us(fault, level, result), fault_tag(fault))
+        FaultSpan(name, fault.spec.drawn_as, fault.at, _fault_end_us(fault, run), fault_tag(fault))
         for fault, name in named
     ]
     return tuple(sorted(spans, key=lambda span: span.begins))
 
 
-def _fault_end_us(fault: Fault, level: Level, result: RunResult) -> int | None:
+def _fault_end_us(fault: Fault, run: ScoredRun) -> int | None:
     if not fault.spec.lasts:
         return fault.at
-    ends = (None if fault.for_us is None else fault.at + fault.for_us, _clocks_reset_us(fault, level, result))
+    ends = (None if fault.for_us is None else fault.at + fault.for_us, _clocks_reset_us(fault, run))
     return min((at for at in ends if at is not None), default=None)
 
 
-def _clocks_reset_us(fault: Fault, level: Level, result: RunResult) -> int | None:
+def _clocks_reset_us(fault: Fault, run: ScoredRun) -> int | None:
     """Return when the last clock that the fault made jump was reset; None if one never was, or for other faults."""
     if not fault.is_a_jump:
         return None
     set_at: dict[str, int] = {}
-    for played in result.moves_done:
+    for played in run.result.moves_done:
         move = played.move
         if move.verb == MoveKind.CLOCK and (due := played.at_us + move.row.takes_us) >= fault.at:
             set_at.setdefault(move.args[0], due)
     # A target such as `leader` is never resolved here, because the result does not record which node it was.
-    regions = build_topology(level).regions
+    regions = build_topology(run.level).regions
     named = parse_machines(fault.target, fault.word)
     nodes = [node for name in named for node in regions.get(name.text, (name.text,))]
     return max(set_at[node] for node in nodes) if nodes and set_at.keys() >= {*nodes} else None

@@ -20,7 +20,7 @@ from capgame.game.puzzles.claims import AttackOutcome
 from capgame.game.puzzles.defence import build_defence_level
 from capgame.game.puzzles.puzzle import ANY_CLAIM, FaultScript, Puzzle, build_puzzle, script_to_level_text
 from capgame.game.puzzles.runner import run_attack
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
@@ -127,16 +127,16 @@ def explain_attack(puzzle: Puzzle, script: FaultScript) -> AttackOutcome:
     return replace(outcome, violation=replace(violation, sentence=sentence or punctuate("{}.", violation.sentence)))
 
 
-def run_undefended(puzzle: Puzzle, script: FaultScript) -> tuple[Level, RunResult]:
+def run_undefended(puzzle: Puzzle, script: FaultScript) -> ScoredRun:
     """Return the level in which another player can defend against the script, and its result with no moves."""
     level = build_defence_level(puzzle.level, script)
-    return level, run_level(level).result
+    return ScoredRun(level, run_level(level).result)
 
 
-def run_as_level(puzzle: Puzzle, script: FaultScript) -> tuple[Level, RunResult]:
+def run_as_level(puzzle: Puzzle, script: FaultScript) -> ScoredRun:
     """Convert the puzzle and script to an ordinary level and run all of it, so that it can have a debrief."""
     level = load_text(script_to_level_text(puzzle, script), puzzle.level.path)
-    return level, run_level(level).result
+    return ScoredRun(level, run_level(level).result)
 
 
 class StrategyTrial(NamedTuple):

@@ -5,22 +5,21 @@ from __future__ import annotations
 from capgame.analyses.account.investigation import observed_account
 from capgame.analyses.reruns.crashes import reporting_crash
 from capgame.analyses.reruns.steps import Steps
-from capgame.game.headless import RunChoices
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import punctuate, tr_prose
-from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, force_cause
 from capgame.views.account.items import count_harm, with_product
 from capgame.views.debrief.other_causes import CauseOutcome
 
 
-def rerun_with_each_cause(level: Level, result: RunResult) -> Steps[tuple[CauseOutcome, ...]]:
+def rerun_with_each_cause(scored: ScoredRun) -> Steps[tuple[CauseOutcome, ...]]:
     """Rerun the moves under every cause of the level, tonight's first.
 
     The moves keep their times, because the player could not have told the causes apart.
     """
-    tonight = cause_for_seed(level, result.seed)
-    choices = RunChoices.of_result(result, level)
+    level = scored.loaded_level
+    tonight = cause_for_seed(level, scored.result.seed)
+    choices = scored.choices
     outcomes = []
     for cause in (tonight, *(other for other in level.causes if other != tonight)):
         with reporting_crash(level):

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from capgame.errors import CapgameError, Undecided
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import without_later_codes
@@ -36,11 +37,11 @@ def verify_pasted_code(text: str) -> CodeView:
         if isinstance(error, Unverified) and error.today is not None:
             return replayed_code_view(error.replay, error.today, verified=False, player=recording.player)
         return code_verdict_view(error.exit_code, None, error.beside(PASTED_CODE_NAME))
-    if is_attack_run(run.level, run.result):
+    if is_attack_run(run):
         from capgame.game.puzzles.defence import original_puzzle
 
         dare = (tr("puzzles.dare"), *(() if original_puzzle(run.level) else (tr("puzzles.own-puzzle"),)))
-        facts = attack_facts(run.level, run.result)[:-1]
+        facts = attack_facts(run)[:-1]
         return CodeView(
             tr("puzzles.pasted-title"),
             CodeState.VERIFIED,
@@ -66,7 +67,7 @@ def replayed_code_view(
     view = code_verdict_view(0 if verified else Undecided.exit_code, result, f"{notice}\n{message}")
     outcome = format_outcome(result.outcome, result.stars, result.score, went_back=bool(replay.went_back))
     facts = result_facts(result, replay.went_back)
-    design = design_facts(result, load_replay_level(replay))
+    design = design_facts(ScoredRun(load_replay_level(replay), result))
     return replace(
         view, target=describe_target(outcome, player), facts=facts, design=design, notice=notice, player=player
     )

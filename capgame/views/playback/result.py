@@ -11,10 +11,10 @@ from capgame.analyses.account.items import Account
 from capgame.analyses.account.nights import LevelNight
 from capgame.analyses.reruns.crashes import reporting_crash
 from capgame.analyses.reruns.steps import Steps
-from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.headless import build_move_script
 from capgame.game.results.schema import worst_product_index
+from capgame.game.runs import PlannedRun
 from capgame.game.service import Service
-from capgame.levels.level import Level
 from capgame.views.debrief.outcome import Outcome, read_outcome
 from capgame.views.debrief.theorem import count_allowed_stale_reads
 
@@ -26,11 +26,11 @@ class ResultAccount:
     history_digest: str  # if it isn't the result's, the run can't be repeated, and the rest is about another run
 
 
-def account_for_result(level: Level, choices: RunChoices, stopped_us: int | None) -> Steps[ResultAccount]:
+def account_for_result(run: PlannedRun, stopped_us: int | None) -> Steps[ResultAccount]:
     """Return a play's account, and the picture of its main item's product. One step yields it without its causes."""
-    config = choices.config(level)
-    with closing(LevelNight(config, tuple(build_move_script(config, choices.moves)), stopped_us)) as night:
-        with reporting_crash(level, choices):
+    config = run.config()
+    with closing(LevelNight(config, tuple(build_move_script(config, run.choices.moves)), stopped_us)) as night:
+        with reporting_crash(run):
             recording = yield from night.record()
         investigation = Investigation(night, recording)
         digest = recording.history_digest(is_stopped=stopped_us is not None)

@@ -5,8 +5,9 @@ from __future__ import annotations
 from capgame.analyses.account.items import Account, Basis
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.errors import CapgameError
-from capgame.game.headless import HeadlessRun, RunChoices
+from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import join_sentences, tr
 from capgame.levels.loader import load_text
 from capgame.values.units import format_fraction
@@ -47,6 +48,6 @@ def _run_under_weaker_model(run: HeadlessRun) -> RunResult | None:
     try:
         score = {**read_layout(level.source).root.data["score"], "model": WEAKER_MODEL}
         edited = load_text(replace_keys(level.source, {"score": score}), level.path)
-        return RunChoices.of_result(run.result, level).run(edited, until_us=run.result.stopped_us, traced=False).result
+        return ScoredRun.of(run).choices.run(edited, until_us=run.result.stopped_us, traced=False).result
     except CapgameError:
         return None

@@ -3,6 +3,7 @@
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.reasons import MechanismSeen
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.notes import result_items
@@ -11,7 +12,7 @@ from tests.oracle.report import Report
 
 
 def views_of(run, account=None):
-    return result_items(run.config.level, run.result, account or account_of(run))
+    return result_items(ScoredRun.of(run), account or account_of(run))
 
 
 def main_view(level, *moves, **choices):
@@ -34,7 +35,7 @@ def cause_seconds(view):
 def items_of(level, **choices):
     level = find_level(level) if isinstance(level, str) else level
     run = run_level(level, traced=False, **choices)
-    return result_items(level, run.result, account_of(run))
+    return result_items(ScoredRun(level, run.result), account_of(run))
 
 
 def checked_views(level, *moves, check=check_reasons, **choices):

@@ -10,6 +10,7 @@ from capgame.analyses.account.causes import MoveCause
 from capgame.analyses.account.investigation import account_of, observed_account
 from capgame.analyses.account.items import Basis, Meter
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -274,7 +275,7 @@ def test_weights_are_stated_with_the_limit_and_counted_in_the_items():
     level = find_level("r-plus-w")
     run = run_level(level, strategy="two-and-two", seed="MANGO", traced=False)
     failed = [op for op in run.service.judge.offered if not op.in_time]
-    assert "Failed writes count 3x." in describe_broken_limits(level, run.result)
+    assert "Failed writes count 3x." in describe_broken_limits(ScoredRun(level, run.result))
     assert account_of(run, events=0).total(Meter.UPTIME) == sum(3 if op.f == "write" else 1 for op in failed)
 
 

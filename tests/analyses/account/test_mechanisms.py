@@ -203,4 +203,4 @@ def test_a_majority_register_on_slow_links_has_no_election_timeout():
 @pytest.mark.parametrize("name", ["unfinished-write", "one-node-stale", "hold-over-deadline"])
 def test_there_is_no_advice_where_no_play_does_better(name):
     level = load(name)
-    assert not summarize_run(level, run_level(level, traced=False)).advice
+    assert not summarize_run(run_level(level, traced=False)).advice

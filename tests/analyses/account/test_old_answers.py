@@ -7,6 +7,7 @@ import pytest
 from capgame.analyses.account.evidence import RunEvidence
 from capgame.analyses.correctness import result_correctness
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.views.account.items import count_harm
 from capgame.views.debrief.notes import describe_first_case
@@ -106,7 +107,7 @@ def test_no_node_is_called_behind_if_the_order_of_overlapping_writes_is_a_guess(
     (view,) = views_of(run)
     assert view.item.first_operation.value == 902  # the write that every replica keeps
     assert (view.harm, view.why) == ("1 wrong answer", tr("account.overlapping-writes"))
-    first_case = describe_first_case(level, run.result, view.item)
+    first_case = describe_first_case(ScoredRun(level, run.result), view.item)
     assert first_case.startswith("First case: Reads at n1 disagreed about which version")
 
 

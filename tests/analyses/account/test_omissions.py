@@ -5,6 +5,7 @@ import pytest
 from capgame.analyses.account.items import Meter
 from capgame.analyses.account.reasons import NoSeatLeft
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.views.account.items import describe_theorem
@@ -23,7 +24,9 @@ def test_a_missed_replay_is_named_although_the_overdrafts_after_it_cost_more():
     assert run.result.counts["overdraft"] * 5 > len(paid) * 2
     assert run.result.ledger.lost == pytest.approx(len(paid), abs=2)
     assert view.cause == tr("account.not-reconciled")
-    assert lesson_view(level, run.result, omission=view.item.omission).with_rule == tr("account.lesson-not-replayed")
+    assert lesson_view(ScoredRun(level, run.result), omission=view.item.omission).with_rule == tr(
+        "account.lesson-not-replayed"
+    )
 
 
 @pytest.mark.slow

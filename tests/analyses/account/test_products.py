@@ -8,6 +8,7 @@ import pytest
 import capgame
 from capgame.cli.app import run
 from capgame.errors import BadInput
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.achievements import RunEvidence, new_achievements
@@ -54,7 +55,7 @@ def test_another_products_wrong_answers_deny_the_achievement_for_giving_none(res
     never_wrong = [replace(product, anomalies=()) for product in refusing]
 
     def earned(products):
-        evidence = RunEvidence(find_level("opening-night"), replace(result, products=tuple(products)))
+        evidence = RunEvidence(ScoredRun(find_level("opening-night"), replace(result, products=tuple(products))))
         return [achievement.id for achievement in new_achievements(evidence)]
 
     assert "no-comment" in earned(never_wrong)
@@ -64,7 +65,9 @@ def test_another_products_wrong_answers_deny_the_achievement_for_giving_none(res
 def test_the_narrowest_budget_is_that_of_any_product(result):
     [wallet] = [product for product in result.products if product.name == "wallet"]
     overdrawn = replace(wallet, truth=replace(wallet.truth, budget=4, spent=400))
-    evidence = RunEvidence(find_level("opening-night"), replace(result, products=(*result.products, overdrawn)))
+    evidence = RunEvidence(
+        ScoredRun(find_level("opening-night"), replace(result, products=(*result.products, overdrawn)))
+    )
     assert evidence.left == -99
 
 
@@ -77,7 +80,7 @@ def test_the_text_says_how_much_its_omitted_items_hold(capsys):
 
 
 def test_the_results_timeline_has_the_harm_of_every_product(result):
-    seconds = debrief_view(result, find_level("opening-night")).seconds
+    seconds = debrief_view(ScoredRun(find_level("opening-night"), result)).seconds
     assert sum(second.refused + second.late for second in seconds) == 148
     assert sum(second.wrong for second in seconds) == 13 + 20
 

@@ -15,6 +15,7 @@ from capgame.analyses.reruns import checkpoints
 from capgame.analyses.reruns.forking import PLATFORM_CAN_FORK
 from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.runs import PlannedRun
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -74,8 +75,8 @@ def test_a_refused_move_stays_out_of_the_reruns(run):
 
 @pytest.mark.slow
 def test_steps_give_the_same_account_even_between_those_of_another_run(run):
-    steps = account_for_result(LEVEL, CHOICES, None)
-    other = account_for_result(LEVEL, RunChoices("raft", "FIG"), None)
+    steps = account_for_result(PlannedRun(LEVEL, CHOICES), None)
+    other = account_for_result(PlannedRun(LEVEL, RunChoices("raft", "FIG")), None)
     while (preliminary := next(steps)) is None:
         next(other, None)
     assert not any(item.causes for item in preliminary.account.items)

@@ -7,6 +7,7 @@ import pytest
 from capgame.analyses.account.investigation import account_of, observed_account
 from capgame.analyses.account.items import Basis
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.nights import resolve_play
@@ -69,7 +70,7 @@ def test_an_earlier_failover_does_not_hide_why_the_monitor_now_waits():
 def test_a_lost_withdrawal_is_not_told_as_a_read():
     level = case("more-money")
     run = run_level(level, moves=["5s promote n2"])
-    first_case = describe_first_case(level, run.result, account_of(run).main_item)
+    first_case = describe_first_case(ScoredRun(level, run.result), account_of(run).main_item)
     assert first_case == "First case: An acknowledged withdrawal of 80 from the account was lost (n1)."
 
 
@@ -127,7 +128,7 @@ def test_writes_that_a_split_brain_discarded_and_later_writes_hid_are_called_los
     lost = run.result.ledger.lost
     assert any(view.harm.endswith("diverged and lost writes") for view in views)
     assert sum(view.item.count for view in views if "lost write" in view.harm) == lost
-    assert f"In all, {lost} acknowledged writes were lost." in describe_hidden_costs(level, run.result)
+    assert f"In all, {lost} acknowledged writes were lost." in describe_hidden_costs(ScoredRun(level, run.result))
     assert checked_views(level, "3s promote n2")
 
 
@@ -147,4 +148,4 @@ def test_an_answer_that_only_the_final_search_refutes_is_not_called_stale():
     run = run_level(level)
     (view,) = views_of(run)
     assert (view.heading, view.why) == ("1 wrong answer: n2 cut off from n1 at 0:01", "")
-    assert "the other requests rule out" in describe_first_case(level, run.result, view.item)
+    assert "the other requests rule out" in describe_first_case(ScoredRun(level, run.result), view.item)

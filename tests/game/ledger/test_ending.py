@@ -5,6 +5,7 @@ import pytest
 import capgame
 from capgame.analyses.account.investigation import account_of, observed_account
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.views.debrief.notes import describe_hidden_costs
@@ -139,7 +140,7 @@ def test_the_debrief_counts_keys_that_differ_in_unanswered_writes_apart_from_div
     run = play("never-repairs", keys=("keys: 2", "keys: fresh"), replies=lost_replies)
     diverged = sum(len(set(run.service.final_values[op.key].values())) > 1 for op in updates(run))
     assert run.result.ledger.diverged == diverged < run.result.counts["diverged-write"]
-    assert tr("summary.diverged", count=diverged) in describe_hidden_costs(run.config.level, run.result)
+    assert tr("summary.diverged", count=diverged) in describe_hidden_costs(ScoredRun.of(run))
 
 
 @pytest.mark.parametrize(("moves", "seconds"), [((), 3), (("4s promote n2",), 30)])

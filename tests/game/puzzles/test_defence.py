@@ -20,6 +20,7 @@ from capgame.game.puzzles.defence import (
 )
 from capgame.game.puzzles.puzzle import build_puzzle
 from capgame.game.puzzles.runner import run_attack
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_all_puzzles
 from capgame.levels.loader import load_text
@@ -37,7 +38,7 @@ IN_VAIN = script("[{at: 3s, cut: n1 | *}]")
 @cache
 def code(faults, *moves):
     level = build_defence_level(WATCH, faults)
-    return encode_run(run_level(level, moves=moves).result, level)
+    return encode_run(ScoredRun(level, run_level(level, moves=moves).result))
 
 
 @pytest.mark.slow
@@ -48,7 +49,7 @@ def test_undefended_attack_gives_the_anomaly_that_the_attacker_saw(puzzle):
     seen = run_attack(build_puzzle(puzzle), puzzle.chair.script).violation
     assert (level.is_attack, level.is_puzzle, attack_price(level)) == (True, False, puzzle.chair.par)
     assert not result.won
-    assert first_forbidden_answer(level, result).kind == seen.kind
+    assert first_forbidden_answer(ScoredRun(level, result)).kind == seen.kind
     assert seen.sentence in [wrong.sentence for wrong in result.anomalies]
 
 
@@ -57,7 +58,7 @@ def test_defender_wins_by_tuning_the_responsible_knob():
     level = build_defence_level(WATCH, PAR)
     result = run_level(level, moves=["page 1 + 2s tune reads log"]).result
     assert result.won
-    assert first_forbidden_answer(level, result) is None
+    assert first_forbidden_answer(ScoredRun(level, result)) is None
 
 
 @pytest.mark.slow
@@ -70,7 +71,7 @@ def test_the_code_of_an_attack_on_a_shipped_puzzle_is_short_and_verifies():
 @pytest.mark.slow
 def test_attack_code_embeds_a_custom_puzzle():
     level = build_defence_level(load_text(f"{LEASE}  par: 5\n"), PAR)
-    again = verify(decode_run(encode_run(run_level(level).result, level))).level
+    again = verify(decode_run(encode_run(ScoredRun(level, run_level(level).result)))).level
     assert (again.hash, attack_price(again), original_puzzle(again)) == (level.hash, 5, None)
 
 

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.levels.loader import load_text
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
@@ -45,12 +46,12 @@ def in_empty_folder(tmp_path_factory, monkeypatch):
 
 @cache
 def code(seed="KIWI", went_back=None):
-    return encode_run(run_level(LEVEL, seed=seed).result, LEVEL, went_back)
+    return encode_run(ScoredRun(LEVEL, run_level(LEVEL, seed=seed).result), went_back)
 
 
 @cache
 def replay(seed="KIWI"):
-    return format_replay(run_level(LEVEL, seed=seed).result, LEVEL)
+    return format_replay(ScoredRun(LEVEL, run_level(LEVEL, seed=seed).result))
 
 
 def mail(sender, text, **encoding):

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.records.share_code import encode_run
@@ -18,7 +19,7 @@ LABEL, EASIER_LABEL = (tr("records.their-own", id="homework", hash=level.hash[:4
 
 @pytest.fixture
 def chat():
-    easy = encode_run(run_level(EASIER).result, EASIER)
+    easy = encode_run(ScoredRun(EASIER, run_level(EASIER).result))
     Path("homework.yaml").write_text(LEVEL.source, "utf-8")
     Path("chat.txt").write_text(f"Gus: {easy}\nAda: {code()}\nBo: {code('PEAR')}\n")
     return "chat.txt"

@@ -17,6 +17,7 @@ from capgame.cli.app import run
 from capgame.errors import BadInput, CapgameError, NotVerified
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.replay_file import claims_of_result, format_replay, parse_replay
@@ -85,8 +86,8 @@ def test_codes_survive_chats_and_shells(tried: range) -> None:
         dice = random.Random(seed)
         results = [anything(dice) for _ in range(MANY)]
         codes, texts = (
-            [encode_run(result, FIRST) for result in results],
-            [format_share_text(result, FIRST, HOME) for result in results],
+            [encode_run(ScoredRun(FIRST, result)) for result in results],
+            [format_share_text(ScoredRun(FIRST, result), HOME) for result in results],
         )
         replays = [decode_run(code) for code in codes]
         for replay, code, text in zip(replays, codes, texts, strict=True):
@@ -105,11 +106,14 @@ def test_share_text_sparkline_drops_when_budget_is_spent() -> None:
     row = {"late": 0, "refused": 0, "unanswered": 0, "wrong": 0, "offered": 30}
     timeline = [row | {"second": second, "in_time": 20 if second == 30 else 30} for second in range(60)]
     result = make_result(uptime={"spent": 50, "budget": 100, "points": 500}, timeline=timeline)
-    assert format_share_text(result, FIRST).splitlines()[1] == "#uptime █████▅▅▅▅▅ 500 #correctness ██████████ 1000"
+    assert (
+        format_share_text(ScoredRun(FIRST, result)).splitlines()[1]
+        == "#uptime █████▅▅▅▅▅ 500 #correctness ██████████ 1000"
+    )
 
 
 def test_share_text_that_contradicts_its_code_fails_verification(blink: RunResult) -> None:
-    text = format_share_text(blink, FIRST, HOME)
+    text = format_share_text(ScoredRun(FIRST, blink), HOME)
     (true,) = extract_recordings(text, "chat")
     assert verify(true.replay).result == blink
     for old, new, says in (
@@ -127,7 +131,7 @@ def test_share_text_that_contradicts_its_code_fails_verification(blink: RunResul
             (lie,) = extract_recordings(way(f"see:\n> {text.replace(old, new)}"), "chat")
             with pytest.raises(NotVerified, match=says):
                 verify(lie.replay)
-    answer = f"> {text.splitlines()[0].replace('KIWI', 'MANGO')}\nmine: {encode_run(blink, FIRST)}"
+    answer = f"> {text.splitlines()[0].replace('KIWI', 'MANGO')}\nmine: {encode_run(ScoredRun(FIRST, blink))}"
     assert verify(extract_recordings(answer, "chat")[0].replay).result == blink
 
 
@@ -137,7 +141,7 @@ def test_replay_verifies_every_code_in_a_text(
     """The chat has valid codes, a forgery and a typo. Each is reported with its line, and the forgery sets the exit
     code.
     """
-    code, lie = encode_run(blink, FIRST), encode_run(replace(blink, score=31), FIRST)
+    code, lie = encode_run(ScoredRun(FIRST, blink)), encode_run(ScoredRun(FIRST, replace(blink, score=31)))
     chat = tmp_path / "chat.txt"
     chat.write_text(f"Ann: {code}\nBen: {lie}\n{code} and {code}\nCem: {code[:-3]}\n", encoding="utf-16")
     assert len(find_codes(chat.read_text(encoding="utf-16"))) == 5
@@ -183,7 +187,7 @@ def test_replay_verifies_every_code_in_a_text(
     ],
 )
 def test_sender_name_is_extracted_from_chat_prefixes(before: str, who: str, blink: RunResult) -> None:
-    for shared in (encode_run(blink, FIRST), format_share_text(blink, FIRST, HOME)):
+    for shared in (encode_run(ScoredRun(FIRST, blink)), format_share_text(ScoredRun(FIRST, blink), HOME)):
         assert [one.sender for one in extract_recordings(f"{before}{shared}\n{before}{shared}", "chat.txt")] == [
             who,
             who,
@@ -203,7 +207,7 @@ def test_recordings_get_the_shortest_unique_names() -> None:
 def test_code_split_over_unquoted_arguments_is_reassembled(
     blink: RunResult, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    code = encode_run(blink, FIRST)
+    code = encode_run(ScoredRun(FIRST, blink))
     assert run(["replay", "look:", code[:30], code[30:], "★★★", "861", "night", "KIWI"]) == 0
     assert QuotableText(capsys.readouterr().out).startswith(
         quote("cli.verified", id="first-cut", offer="raft", seed="KIWI", how=tr("records.ended-pending") + "…")
@@ -224,7 +228,7 @@ def test_code_split_over_unquoted_arguments_is_reassembled(
 def test_replay_survives_a_bom_and_added_whitespace(way: Callable[[str], str], blink: RunResult) -> None:
     """Also with an embedded level. Errors still give the right line."""
     for level in (FIRST, replace(FIRST, shipped=False)):
-        text = format_replay(blink, level)
+        text = format_replay(ScoredRun(level, blink))
         (one,) = extract_recordings(way(text), "mine")
         assert verify(one.replay).result == blink
     (bad,) = extract_recordings(way(text.replace("seed: KIWI", "seed: FULL")), "mine")
@@ -235,7 +239,7 @@ def test_replay_survives_a_bom_and_added_whitespace(way: Callable[[str], str], b
 @pytest.mark.slow
 @pytest.mark.parametrize("stride", [31, pytest.param(soak_size(1, 7), marks=pytest.mark.soak)])
 def test_replay_with_any_field_changed_is_rejected_or_matches_its_claims(blink: RunResult, stride: int) -> None:
-    lines = format_replay(blink, replace(FIRST, shipped=False)).split("\n")
+    lines = format_replay(ScoredRun(replace(FIRST, shipped=False), blink)).split("\n")
     tried = 0
     for place, line in enumerate(lines):
         for other in _others(line):

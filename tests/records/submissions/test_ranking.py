@@ -17,6 +17,7 @@ from capgame.cli.recordings import load_recordings
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -49,12 +50,17 @@ def evening(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("evening")
     moved, calm = short("1s route eu n1"), short(seed="LEMON")
     lie = replace(calm, score=31)
-    (folder / "chat.txt").write_text(
-        f"[21:03] Ann: {format_share_text(moved, FIRST)}\n[21:04] Ben: nice!\nmine is {encode_run(calm, FIRST)}\n"
-        f"[21:05] Cem: {encode_run(moved, FIRST)}\n[21:07] Dan: {encode_run(lie, FIRST)}\n", encoding="utf-8",
-    )  # fmt: skip
-    (folder / "form.csv").write_text(f'"=cmd()",{encode_run(short("1s route eu n1", seed="MANGO"), FIRST)}\n')
-    (folder / "eve.capreplay").write_text(format_replay(calm, FIRST))
+    chat = [
+        f"[21:03] Ann: {format_share_text(ScoredRun(FIRST, moved))}",
+        f"[21:04] Ben: nice!\nmine is {encode_run(ScoredRun(FIRST, calm))}",
+        f"[21:05] Cem: {encode_run(ScoredRun(FIRST, moved))}",
+        f"[21:07] Dan: {encode_run(ScoredRun(FIRST, lie))}\n",
+    ]
+    (folder / "chat.txt").write_text("\n".join(chat), encoding="utf-8")
+    (folder / "form.csv").write_text(
+        f'"=cmd()",{encode_run(ScoredRun(FIRST, short("1s route eu n1", seed="MANGO")))}\n'
+    )
+    (folder / "eve.capreplay").write_text(format_replay(ScoredRun(FIRST, calm)))
     (folder / "notes.md").write_text("Bring pizza.")
     (folder / "picture.png").write_bytes(b"\x89PNG\0\xff")
     return folder
@@ -87,16 +93,16 @@ def test_ranking_handles_ties_duplicates_and_forgeries(
 def test_ranking_checks_the_history_digest_but_not_the_trace_digest() -> None:
     """Skipping the trace is faster, and the rank doesn't depend on it."""
     claimed = replace(short(), digest="0" * 16, digests=("0" * 16,))
-    assert judge_recording(extract_recordings(format_replay(claimed, FIRST), "a")[0]).result
+    assert judge_recording(extract_recordings(format_replay(ScoredRun(FIRST, claimed)), "a")[0]).result
     refused = judge_recording(
-        extract_recordings(format_replay(replace(claimed, history_digest="0" * 16), FIRST), "b")[0]
+        extract_recordings(format_replay(ScoredRun(FIRST, replace(claimed, history_digest="0" * 16))), "b")[0]
     )
     assert quote("records.claim-differs", key="history_digest", claimed="0000000000000000") in QuotableText(refused.why)
 
 
 def test_excel_csv_in_a_windows_encoding_keeps_its_names(tmp_path: Path) -> None:
     table = tmp_path / "form.csv"
-    table.write_bytes(f"Zoë;{encode_run(short(), FIRST)}\r\n".encode("cp1252"))
+    table.write_bytes(f"Zoë;{encode_run(ScoredRun(FIRST, short()))}\r\n".encode("cp1252"))
     for meant in (table, tmp_path):
         assert [(one.sender, one.replay.level) for one in load_recordings([str(meant)])] == [("Zoë", "first-cut")]
 
@@ -162,7 +168,9 @@ def test_seed_derived_from_a_name_is_attributed_to_that_player() -> None:
 
 def test_names_are_escaped_in_html_and_on_the_terminal(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     chat, page = tmp_path / "chat.txt", tmp_path / "o.html"
-    chat.write_text(f"<script>alert(1)</script>\x1b[31m: {encode_run(short(us=20_000), FIRST)}", encoding="utf-8")
+    chat.write_text(
+        f"<script>alert(1)</script>\x1b[31m: {encode_run(ScoredRun(FIRST, short(us=20_000)))}", encoding="utf-8"
+    )
     assert run(["rank", str(chat), "--html", str(page)]) == 0
     assert "<script>" not in page.read_text()
     output = capsys.readouterr()
@@ -182,7 +190,9 @@ def test_custom_level_with_a_shipped_id_is_ranked_separately(
 ) -> None:  # fmt: skip
     own = load_text(FIRST.source.replace("deadline: 400ms", "deadline: 900ms"))
     easy = run_level(own, until_us=20_000).result
-    (tmp_path / "a.txt").write_text(f"{encode_run(easy, own)} {encode_run(short(us=20_000), FIRST)}")
+    (tmp_path / "a.txt").write_text(
+        f"{encode_run(ScoredRun(own, easy))} {encode_run(ScoredRun(FIRST, short(us=20_000)))}"
+    )
     assert run(["rank", str(tmp_path), "--json", "--jobs", "1"]) == 0
     levels = [one["level"] for one in json.loads(capsys.readouterr().out)["runs"]]
     assert levels == ["first-cut", tr("records.their-own", id="first-cut", hash=own.hash[:4])]
@@ -198,7 +208,7 @@ def test_run_of_an_earlier_edition_is_labelled() -> None:
 def test_oversized_level_is_skipped_as_undecided(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:  # fmt: skip
-    (tmp_path / "a.txt").write_text(encode_run(short(us=20_000), FIRST))
+    (tmp_path / "a.txt").write_text(encode_run(ScoredRun(FIRST, short(us=20_000))))
     monkeypatch.setattr(ranking, "JUDGED_EVENTS_MAX", 1_000)
     monkeypatch.setattr(ranking, "verify", lambda _: pytest.fail("it is played"))
     assert run(["rank", str(tmp_path)]) == 3
@@ -207,7 +217,7 @@ def test_oversized_level_is_skipped_as_undecided(
 
 @pytest.mark.skipif(sys.platform == "win32", reason="needs SIGALRM")
 def test_verification_times_out_and_later_runs_are_still_judged(monkeypatch: pytest.MonkeyPatch) -> None:
-    (long,) = extract_recordings(encode_run(short(us=6_000_000), FIRST), "Ann")
+    (long,) = extract_recordings(encode_run(ScoredRun(FIRST, short(us=6_000_000))), "Ann")
     monkeypatch.setattr(ranking, "JUDGE_TIMEOUT_S", 0.02)
     late = judge_recording(long)
     assert (late.result, late.exit_code) == (None, 3)
@@ -215,19 +225,19 @@ def test_verification_times_out_and_later_runs_are_still_judged(monkeypatch: pyt
         "Ann: " + quote("records.not-judged", why=quote("records.too-long", level="first-cut"))
     )
     monkeypatch.setattr(ranking, "JUDGE_TIMEOUT_S", 60.0)
-    assert judge_recording(extract_recordings(encode_run(short(us=20_000), FIRST), "Ben")[0]).result
+    assert judge_recording(extract_recordings(encode_run(ScoredRun(FIRST, short(us=20_000))), "Ben")[0]).result
 
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="it needs a device that is always full")
 def test_ranking_is_printed_even_if_the_csv_cannot_be_written(capsys: pytest.CaptureFixture[str]) -> None:
-    code = encode_run(short(us=20_000), FIRST)
+    code = encode_run(ScoredRun(FIRST, short(us=20_000)))
     assert run(["rank", code, "--csv", "/dev/full"]) == 2
     assert "first-cut" in capsys.readouterr().out
 
 
 def test_a_ranking_page_has_a_translated_title_and_can_be_replaced_in_any_language(tmp_path: Path) -> None:
     page = tmp_path / "o.html"
-    rank = ["rank", encode_run(short(us=20_000), FIRST), "--jobs", "1", "--html", str(page)]
+    rank = ["rank", encode_run(ScoredRun(FIRST, short(us=20_000))), "--jobs", "1", "--html", str(page)]
     assert run([*rank, "--lang", "zh"]) == 0
     assert not page.read_text("utf-8").partition("<title>")[2].partition(" · ")[0].isascii()
     assert run(rank) == 0
@@ -237,7 +247,7 @@ def test_output_overwrites_only_an_earlier_ranking_unless_replace_is_given(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """A ranking that a spreadsheet has saved again counts as one."""
-    table, page, code = tmp_path / "o.csv", tmp_path / "o.html", encode_run(short(us=20_000), FIRST)
+    table, page, code = tmp_path / "o.csv", tmp_path / "o.html", encode_run(ScoredRun(FIRST, short(us=20_000)))
     rank = ["rank", code, "--jobs", "1", "--csv", str(table), "--html", str(page)]
     assert run(rank) == 0
     table.write_text(table.read_text("utf-8").replace(",", ";"), "utf-16")

@@ -10,6 +10,7 @@ import pytest
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.records.share_code import encode_run
@@ -35,7 +36,7 @@ score: {uptime: 50%, model: eventual}
 def exam(strategy):
     level = load_text(HARD_LEVEL, "exam.yaml")
     result = run_level(level, strategy=strategy).result
-    return encode_run(result, level), result.score
+    return encode_run(ScoredRun(level, result)), result.score
 
 
 def rank_class(files, *words, roster=ROSTER, exit_code=0):

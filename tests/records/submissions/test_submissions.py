@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.records.allowance import Allowance
@@ -148,7 +149,7 @@ def test_an_older_replay_of_a_custom_level_advises_opening_the_replay():
 def test_a_run_is_shown_with_its_settings_in_the_levels_words(value, unoffered):
     plan = 'plan: {knobs: [r]}\nshow: {settings: {r: {say: "Ask {}", values: [1, 3]}}}\n'
     level = load_text(LEVEL.source.replace("[crdt]", "{quorum: {r: 1}}").replace("n1 n2", "n1 n2 n3") + plan)
-    shared = encode_run(run_level(level, knobs={"r": value}).result, level)
+    shared = encode_run(ScoredRun(level, run_level(level, knobs={"r": value}).result))
     words = tr("whatif.not-offered", setting="Ask 2") if unoffered else "Ask 1"
     assert words in capgame("rank", shared, "--csv=a.csv", "--html=a.html").stdout
     assert [*csv.reader(Path("a.csv").read_text("utf-8").splitlines())][1][15:18] == [f"r={value}", unoffered, words]

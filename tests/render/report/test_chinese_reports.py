@@ -15,6 +15,7 @@ from rich.cells import cell_len
 import capgame
 from capgame.analyses.account.items import Account
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.render.canvas import Canvas
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.report.asciicast import asciicast
@@ -60,7 +61,7 @@ def test_svg_places_wide_characters_at_their_cells() -> None:
 
 
 def test_text_report_fits_80_cells() -> None:
-    lines = debrief_text(shot().result, chinese.level(), shot().summary).splitlines()
+    lines = debrief_text(ScoredRun(chinese.level(), shot().result), shot().summary).splitlines()
     assert max(map(cell_len, lines)) <= 80
     assert "".join(line.strip() for line in lines).count("光缆断了。") == 20
     assert chinese.level().title in lines[0]

@@ -14,6 +14,7 @@ import pytest
 from capgame.cli.recordings import load_one_recording, load_recordings
 from capgame.game.headless import run_level
 from capgame.game.results.schema import MoveResult, TimelineRow
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_file
@@ -128,7 +129,7 @@ def test_reports_beside_a_replay_are_not_counted_as_recordings(tmp_path: Path) -
     (tmp_path / "best.md").write_text(markdown_report(shot()), "utf-8")
     assert len(load_recordings([str(tmp_path)])) == 2
     assert load_one_recording(str(tmp_path), "try").name == str(tmp_path / "best.html")
-    (tmp_path / "best.capreplay").write_text(format_replay(shot().result, shot().level))
+    (tmp_path / "best.capreplay").write_text(format_replay(ScoredRun(shot().level, shot().result)))
     assert [one.name for one in load_recordings([str(tmp_path)])] == [str(tmp_path / "best.capreplay")]
 
 
@@ -160,7 +161,7 @@ def test_report_explains_the_run_before_saying_how_to_play_it(report, monkeypatc
     monkeypatch.setattr(overview, "find_homepage", lambda: "https://example.org/game")
     captured = CapturedRun(shot().run, shot().views)
     debrief = replace(captured.level.debrief, aha="Old leaders lie.", sources=("First 2001", f"Second {EVIL}"))
-    monkeypatch.setattr(CapturedRun, "level", replace(captured.level, debrief=debrief))
+    vars(captured).update(scored=ScoredRun(replace(captured.level, debrief=debrief), captured.result))
     vars(captured).update(summary=shot().summary, trade_off=shot().trade_off)
     text = report(captured, "my run.txt")
     assert EVIL not in text

@@ -8,6 +8,7 @@ from html import unescape
 import pytest
 
 from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -38,7 +39,7 @@ def capture(level_id, choices):
 async def test_report_has_the_rows_and_plays_of_the_result(level_id, choices):
     captured = capture(level_id, choices)
     offers = [offer.name for offer in captured.level.offers]
-    analysis = DebriefAnalysis(captured.level, captured.result, best=None, unlocked=offers)
+    analysis = DebriefAnalysis(ScoredRun(captured.level, captured.result), best=None, unlocked=offers)
     await analysis.load_rows(INLINE)
 
     def figures(table):
@@ -52,9 +53,9 @@ async def test_report_has_the_rows_and_plays_of_the_result(level_id, choices):
 async def test_page_of_a_custom_level_has_the_best_plays_of_the_result():
     level = load_text(new_level_text("my-level", ""), "my level.yaml")
     result, offers = RunChoices("", "PEAR").run(level).result, [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(level, result, best=None, unlocked=offers)
+    analysis = DebriefAnalysis(ScoredRun(level, result), best=None, unlocked=offers)
     await analysis.load_rows(INLINE)
-    page = page_of_replay(format_replay(result, level), "my level.html", "")
+    page = page_of_replay(format_replay(ScoredRun(level, result)), "my level.html", "")
     in_the_open, _, spoilers = page.partition('<details id="spoilers">')
     shown, folded = (re.findall(r"<td>([^<]+)</td></tr>", part) for part in (in_the_open, spoilers))
     assert shown == [row.verdict for row in analysis.table.runs]

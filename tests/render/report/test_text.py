@@ -10,6 +10,7 @@ import pytest
 from capgame.analyses.account.items import Account
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.shell_commands import command_for_result
 from capgame.i18n import tr
 from capgame.levels.level import Level
@@ -49,7 +50,7 @@ def anomaly(kind: str) -> dict[str, Any]:
 
 
 def test_report_starts_with_the_verdict_and_the_meters(level: Level) -> None:
-    assert debrief_text(result(), level, NO_ITEMS).splitlines()[:7] == [
+    assert debrief_text(ScoredRun(level, result()), NO_ITEMS).splitlines()[:7] == [
         "A Small Cut (small-cut) · raft · night KIWI",
         "lost · 412 out of 1000 · 0 stars",
         "258 failed requests (max 125).",
@@ -65,7 +66,7 @@ def test_report_starts_with_the_verdict_and_the_meters(level: Level) -> None:
     [(1, 900, "█" + "·" * 15 + "┃ "), (900, 900, "█" * 16 + "┃ "), (901, 900, "┃█ "), (1, 0, "┃███"), (0, 0, "·" * 16)],
 )
 def test_a_bar_shows_any_harm_and_passes_the_mark_only_over_the_limit(level, spent, budget, bar) -> None:
-    page = debrief_text(result(uptime={"spent": spent, "budget": budget}), level, NO_ITEMS)
+    page = debrief_text(ScoredRun(level, result(uptime={"spent": spent, "budget": budget})), NO_ITEMS)
     assert bar in next(line for line in page.splitlines() if line.startswith("FAILED"))
 
 
@@ -77,8 +78,7 @@ def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
     items = [failed_item(240, "It went wrong. " * 15), *(wrong_item(lost, kind) for kind in kinds)]
     items += [failed_item(count, "n3 did not hear from a majority. " * 12) for count in range(1, 9)]
     page = debrief_text(
-        lost,
-        level,
+        ScoredRun(level, lost),
         DebriefSummary(Account(tuple(items)), "Try it again. " * 16),
         "They were counted as they came. Seen from the end of the night, at least 88 answers must have been wrong.",
     )
@@ -95,26 +95,26 @@ def test_terminal_escapes_are_removed(level: Level) -> None:
     """Sentences may come from untrusted levels and replays."""
     lost = result(anomalies=[anomaly("stale-read") | {"sentence": "\x1b[2J gone"}])
     account = Account((failed_item(1, "\x1b[2J gone"), wrong_item(lost, "stale-read")))
-    page = debrief_text(lost, level, DebriefSummary(account))
+    page = debrief_text(ScoredRun(level, lost), DebriefSummary(account))
     assert page.count("gone") == 1
     assert "\x1b" not in page
 
 
 def test_rerun_command_has_only_what_differs_from_the_level(level: Level) -> None:
-    assert command_for_result(result(), level) == "capgame run small-cut --knob reads=index"
+    assert command_for_result(ScoredRun(level, result())) == "capgame run small-cut --knob reads=index"
     other = result(offer="pb-async", seed="MANGO", knobs={}, moves=[{"at_us": 16_500_000, "text": "route eu n1"}])
     stopped = result(knobs={}, outcome="pending", virtual_s=12.5)
-    assert command_for_result(stopped, level) == "capgame run small-cut --until 12.5s"
+    assert command_for_result(ScoredRun(level, stopped)) == "capgame run small-cut --until 12.5s"
     assert (
-        command_for_result(other, level)
+        command_for_result(ScoredRun(level, other))
         == 'capgame run small-cut --strategy pb-async --seed MANGO --move "16.5s route eu n1"'
     )
 
 
 def test_all_items_are_listed_on_request(level: Level) -> None:
     summary = DebriefSummary(Account(tuple(failed_item(count) for count in (90, 70, 50, 30))))
-    assert "D 30 failed requests" not in debrief_text(result(), level, summary)
-    assert "D 30 failed requests" in debrief_text(result(), level, summary, all_items=True)
+    assert "D 30 failed requests" not in debrief_text(ScoredRun(level, result()), summary)
+    assert "D 30 failed requests" in debrief_text(ScoredRun(level, result()), summary, all_items=True)
 
 
 def test_minimum_wrong_answers_line_appears_only_if_lower() -> None:

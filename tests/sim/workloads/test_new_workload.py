@@ -4,9 +4,10 @@ import pytest
 
 from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.sim.workloads import WORKLOADS
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.views.ledger import final_ledger_bar
+from capgame.views.debrief.meters import final_ledger_bar
 from tests.analyses.account.reading import views_of
 from tests.sim.workloads.flags import FlagsWorkload
 from tests.support.item_examples import first_case, text_of
@@ -36,7 +37,7 @@ def test_losses_have_the_kind_that_the_workload_declares():
     lost = len(updates(run, 1, node="n1"))
     assert run.result.counts == {"lost-add": lost}
     assert views_of(run, observed_account(run))[0].harm == f"{lost} lost adds"
-    assert final_ledger_bar(run.result, run.service.level).text.endswith(f" {lost} lost")
+    assert final_ledger_bar(ScoredRun(run.service.level, run.result)).text.endswith(f" {lost} lost")
 
 
 def test_a_type_without_a_reader_is_not_taken_for_a_register(monkeypatch):

@@ -18,8 +18,8 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.game.config import find_offer
 from capgame.game.headless import HeadlessRun, RunChoices
 from capgame.game.results.schema import RunResult, worst_product_index
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_prose
-from capgame.levels.level import Level
 from capgame.levels.offer_names import offer_names_by_product
 from capgame.levels.placement import PLACE
 from capgame.values.sequential import READ_OPERATIONS, REMOVE
@@ -46,20 +46,20 @@ class Example:
     counterpart: Example | None = None  # of a rival's example: the same requests in the player's run
 
 
-def choose_example(level: Level, result: RunResult, source: CaseSource) -> Example | None:
+def choose_example(scored: ScoredRun, source: CaseSource) -> Example | None:
     """Run the night again, and pick the example of an account's item, an anomaly or a rival's play.
 
     A source gets the same example every time, or None if the run does not repeat its harm.
     """
-    with reporting_crash(level):
-        run = RunChoices.of_result(result, level).run(level, until_us=result.stopped_us, traced=False)
+    with reporting_crash(scored.loaded_level):
+        run = scored.planned.play(until_us=scored.result.stopped_us, traced=False)
         match source:
             case Item():
                 return example_of_item(run, source)
             case Anomaly():
                 return example_of_anomaly(run, source)
             case Rival():
-                rival = ProductRun(source.choices.run(level, traced=False), source.product)
+                rival = ProductRun(source.choices.run(scored.loaded_level, traced=False), source.product)
                 return _example_of_rival(rival, ProductRun(run, source.product))
 
 
@@ -80,16 +80,16 @@ def example_of_anomaly(run: HeadlessRun, anomaly: Anomaly) -> Example | None:
     return None
 
 
-def list_rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> Steps[tuple[CaseOption, ...]]:
+def list_rivals(run: ScoredRun, unlocked: tuple[str, ...]) -> Steps[tuple[CaseOption, ...]]:
     """Return the other choices that would have cost a winner something, the most telling first.
 
     `unlocked` names the level's offers that the player may see.
     """
-    if not result.won:
+    if not run.result.won:
         return ()
     harmed = []
-    with reporting_crash(level):
-        for rival in _rivals(level, result, unlocked):
+    with reporting_crash(run.loaded_level):
+        for rival in _rivals(run, unlocked):
             if item := _main_item(rival):
                 harmed.append((rival, item))
             yield None
@@ -97,7 +97,7 @@ def list_rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> S
     harmed.sort(key=lambda pair: (pair[0].result.truth.value, pair[0].result.uptime.value), reverse=True)
     harmed.sort(key=lambda pair: pair[1].meter is Meter.UPTIME)
     return tuple(
-        CaseOption(Rival(rival.index, RunChoices.of_result(rival.run.result, level)), _title(rival, result))
+        CaseOption(Rival(rival.index, ScoredRun.of(rival.run).choices), _title(rival, run.result))
         for rival, _ in harmed
     )
 
@@ -125,8 +125,10 @@ def _without_later_reads(case: Case) -> Case:
     return replace(case, ops=ops) if case.kind in UNDONE_UPDATE_KINDS else case
 
 
-def _rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> Iterator[ProductRun]:
+def _rivals(run: ScoredRun, unlocked: tuple[str, ...]) -> Iterator[ProductRun]:
     """Yield the runs that differ in one choice: another strategy for one product, or no moves."""
+    level = run.loaded_level
+    result = run.result
     picks = offer_names_by_product(find_offer(level, result.offer))
     for offer in (offer for offer in level.offers if offer.name in unlocked):
         changed = [product for product, name in offer_names_by_product(offer).items() if name != picks[product]]
@@ -137,7 +139,7 @@ def _rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> Itera
                 choices = RunChoices(offer.name, result.seed, ((PLACE, result.knobs[PLACE]),))
             yield ProductRun(choices.run(level, traced=False), list(picks).index(changed[0]))
     if result.moves_done:
-        idle = replace(RunChoices.of_result(result, level), moves=()).run(level, traced=False)
+        idle = replace(run.choices, moves=()).run(level, traced=False)
         if idle.result.score < result.score:
             yield ProductRun(idle, worst_product_index(idle.result.products))
 

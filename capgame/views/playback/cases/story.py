@@ -6,9 +6,8 @@ from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.game.headless import HeadlessRun
-from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
-from capgame.levels.level import Level
 from capgame.views.case.selection import is_overtaken_list
 from capgame.views.case.view import CaseSource, CaseStep
 from capgame.views.case.wording import wording_for
@@ -18,9 +17,9 @@ from capgame.views.playback.cases.narration import CaseNarrator
 from capgame.views.sequence.view import SequenceView
 
 
-def build_case(level: Level, result: RunResult, source: CaseSource) -> tuple[CaseStep, ...]:
+def build_case(run: ScoredRun, source: CaseSource) -> tuple[CaseStep, ...]:
     """Return the steps of a source's example, if it has one. A rival's go on to the player's own run."""
-    example = choose_example(level, result, source)
+    example = choose_example(run, source)
     if example is None:
         return ()
     steps = CaseNarrator(example.product, example.case, example.title).steps()
@@ -29,9 +28,9 @@ def build_case(level: Level, result: RunResult, source: CaseSource) -> tuple[Cas
     return tuple(steps)
 
 
-def build_diagram(level: Level, result: RunResult, source: CaseSource) -> SequenceView | None:
+def build_diagram(run: ScoredRun, source: CaseSource) -> SequenceView | None:
     """Return the diagram of the example that `build_case` plays."""
-    example = choose_example(level, result, source)
+    example = choose_example(run, source)
     return None if example is None else CaseDiagram(example).build()
 
 
