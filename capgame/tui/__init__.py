@@ -11,7 +11,7 @@ Start with `app/application.py` (the app and its shared services), `app/navigati
 - `engine`: advancing, pausing and rewinding a run in real time, and the scheduler of background jobs.
 - `progress`, `preferences`: the player's campaign state and settings.
 - `terminal`: what the host can do, keyboard layouts, signals and crash reports.
-- `compat`: code that depends on Textual's private parts.
+- `textual_internals`: code that depends on Textual's private parts.
 
 Rules:
 1. A screen draws immutable views and posts small messages. Only `engine` starts a run; a screen gives it a job.

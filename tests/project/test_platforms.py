@@ -34,8 +34,9 @@ os.fork = fork
 """
 IMPORT_ALL = """
 import importlib, pkgutil, capgame
+skipped = "capgame.tui.textual_internals.posix_driver", "capgame.web.static.tab", "capgame.web.static.adapters"
 for module in pkgutil.walk_packages(capgame.__path__, "capgame."):
-    if module.name not in ("capgame.tui.compat.posix_driver", "capgame.web.static.tab", "capgame.web.static.adapters"):
+    if module.name not in skipped:
         importlib.import_module(module.name)
 """
 

@@ -8,7 +8,7 @@ from textual.geometry import Size
 from textual.keys import key_to_character
 
 from capgame.sim.moves.validation import complete_command
-from capgame.tui.compat.common import character_to_key
+from capgame.tui.textual_internals.common import character_to_key
 from tests.random_input.scenes import share_code
 
 SIZES = (*[(80, 24)] * 5, (120, 40), (120, 40), (100, 32), (160, 24), (80, 60), (79, 23), (12, 3), (1, 1))

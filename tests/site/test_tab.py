@@ -24,12 +24,12 @@ from capgame.playground.state import PlaygroundState
 from capgame.records.progress import Progress
 from capgame.records.share_code import encode_run
 from capgame.runtime.pools.base import WorkerLost, pack_task, run_packed_task
-from capgame.tui.compat.page_driver import PageTerminal
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.sharing import share_playground
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.textual_internals.page_driver import PageTerminal
 from capgame.values.seed import canonical_seed
 from capgame.web.static.adapters import MirroredFolder, WebWorkers
 from capgame.web.static.tab import BrowserTab

@@ -1,4 +1,4 @@
-"""Only `capgame.tui.compat` uses Textual's private names, so that an upgrade has one place to check."""
+"""Only `capgame.tui.textual_internals` uses Textual's private names, so that an upgrade has one place to check."""
 
 import ast
 from functools import cache
@@ -14,7 +14,7 @@ from textual.widgets import Input, OptionList, Select, TextArea
 import capgame
 
 ROOT = Path(capgame.__file__).parent
-COMPAT = ROOT / "tui" / "compat"
+INTERNALS = ROOT / "tui" / "textual_internals"
 
 
 def is_private(name):
@@ -88,11 +88,11 @@ def test_each_kind_of_private_use_is_found(source, expected):
 
 
 @pytest.mark.slow
-def test_no_private_name_is_used_outside_compat():
+def test_no_private_name_is_used_outside_textual_internals():
     uses = {}
     for path in ROOT.rglob("*.py"):
         source = path.read_text(encoding="utf-8")
-        if not path.is_relative_to(COMPAT) and ("textual" in source or "capgame.tui" in source):
+        if not path.is_relative_to(INTERNALS) and ("textual" in source or "capgame.tui" in source):
             name = ".".join(path.relative_to(ROOT.parent).with_suffix("").parts).removesuffix(".__init__")
             if found := private_uses(source, vars(import_module(name))):
                 uses[name] = found

@@ -23,7 +23,7 @@ def test_level_loading_stops_after_quitting(tmp_path: Path) -> None:
 
 @pytest.mark.skipif(sys.platform == "win32", reason="needs a POSIX pseudo-terminal")
 def test_eof_on_the_terminal_raises_sighup(monkeypatch: pytest.MonkeyPatch) -> None:
-    from capgame.tui.compat import posix_driver
+    from capgame.tui.textual_internals import posix_driver
 
     monkeypatch.setattr(posix_driver, "EOF_SLEEP_S", 0)
     heard, typed = [], posix_driver.TerminalInputDecoder()
@@ -38,7 +38,7 @@ def test_eof_on_the_terminal_raises_sighup(monkeypatch: pytest.MonkeyPatch) -> N
 @pytest.mark.skipif(sys.platform == "win32", reason="needs a POSIX pseudo-terminal")
 def test_input_thread_does_not_wait_for_keys_on_exit(monkeypatch: pytest.MonkeyPatch) -> None:
     """Textual's thread polls once more after the last key, which would delay restoring the terminal."""
-    from capgame.tui.compat import posix_driver
+    from capgame.tui.textual_internals import posix_driver
 
     monkeypatch.setattr(selectors.SelectSelector, "select", lambda *_: ["waited"])
     assert posix_driver.TerminalSelector().select(0.1) == []

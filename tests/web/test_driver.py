@@ -9,7 +9,7 @@ import pytest
 from textual.app import App
 from textual.events import Key
 
-from capgame.tui.compat.socket_driver import socket_driver_factory
+from capgame.tui.textual_internals.socket_driver import socket_driver_factory
 
 
 class AsksForAKey(App[str]):

@@ -40,7 +40,6 @@ from capgame.tui.app.input_queue import InputQueue
 from capgame.tui.app.navigation import Navigator
 from capgame.tui.app.palette import PaletteProvider
 from capgame.tui.app.update_watcher import POLL_INTERVAL_S, UpdateWatcher
-from capgame.tui.compat.common import BaseApp, SafeCommandPalette, active_driver, wait_for_mount
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.frame_clock import FrameClock
 from capgame.tui.engine.run_host import RunHost, describe_guest_error
@@ -63,6 +62,7 @@ from capgame.tui.terminal.keyboard_layouts import normalize_key
 from capgame.tui.terminal.size import forget_stale_size
 from capgame.tui.terminal.startup_locale import startup_environment
 from capgame.tui.terminal.stray_errors import catching_stray_errors
+from capgame.tui.textual_internals.common import BaseApp, SafeCommandPalette, active_driver, wait_for_mount
 from capgame.tui.widgets.appearance import (
     ASCII_FILTER,
     DARK_THEME_NAME,
@@ -303,7 +303,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         driver_class = super().get_driver_class()
         if driver_class.__name__ != "LinuxDriver":  # Windows and tests use other drivers
             return driver_class
-        from capgame.tui.compat.posix_driver import PosixDriver
+        from capgame.tui.textual_internals.posix_driver import PosixDriver
 
         return PosixDriver
 

@@ -19,7 +19,7 @@ from textual import events
 from textual.app import App
 from textual.message import Message
 
-from capgame.tui.compat.common import crash_app, wait_for_messages, wait_for_mount
+from capgame.tui.textual_internals.common import crash_app, wait_for_messages, wait_for_mount
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT
 
 BEHIND_S = 0.5  # when input has waited this long, ctrl+c goes first and a held key repeats only as text

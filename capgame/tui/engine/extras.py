@@ -6,7 +6,7 @@ from contextlib import AbstractContextManager
 from enum import Enum
 
 from capgame.i18n import tr
-from capgame.tui.compat.common import running_app
+from capgame.tui.textual_internals.common import running_app
 
 
 class Extra(Enum):

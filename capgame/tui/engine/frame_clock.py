@@ -12,7 +12,7 @@ from collections.abc import Awaitable, Callable
 
 from textual.message_pump import MessagePump
 
-from capgame.tui.compat.common import crash_app
+from capgame.tui.textual_internals.common import crash_app
 
 FrameCallback = Callable[[int], Awaitable[None]]
 

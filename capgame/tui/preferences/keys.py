@@ -16,8 +16,8 @@ from textual.keys import format_key
 
 from capgame.i18n import tr_lazy
 from capgame.render.actions import Action
-from capgame.tui.compat.common import character_to_key
 from capgame.tui.terminal.keyboard_layouts import KEYPAD_KEYS, MODIFIER_KEYS
+from capgame.tui.textual_internals.common import character_to_key
 
 
 def key_label(key: str) -> str:

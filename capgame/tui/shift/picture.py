@@ -26,7 +26,6 @@ from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import CommandLineState, RenderState
 from capgame.render.text import pad
 from capgame.render.timeline.shift import draw_timeline
-from capgame.tui.compat.common import begin_direct_update
 from capgame.tui.engine.autopause import PauseReason
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import LiveView, cannot_be_won, describe_loss
@@ -56,6 +55,7 @@ from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.move_draft import MoveDraft
 from capgame.tui.shift.move_input import MoveInput
 from capgame.tui.shift.screen_state import ShiftScreenState
+from capgame.tui.textual_internals.common import begin_direct_update
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.values.units import format_duration

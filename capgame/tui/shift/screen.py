@@ -43,7 +43,6 @@ from capgame.render.canvas import ClickTarget
 from capgame.render.timeline.axis import marker_time
 from capgame.sim.moves import VERBS
 from capgame.sim.moves.plan import MovePlan
-from capgame.tui.compat.common import free_closed_screens
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.attempt import ResumePoint, ShiftAttempt
 from capgame.tui.engine.frame_clock import use_idle_time
@@ -67,6 +66,7 @@ from capgame.tui.shift.playback import PlaybackControls
 from capgame.tui.shift.renderer import RepaintScope, ShiftRenderer
 from capgame.tui.shift.screen_state import INSPECT_DRAWER, ShiftScreenState
 from capgame.tui.terminal.keyboard_layouts import to_us_key
+from capgame.tui.textual_internals.common import free_closed_screens
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import SECOND_US

@@ -11,7 +11,7 @@ from collections.abc import Collection
 
 from textual import events
 
-from capgame.tui.compat.common import KITTY_MODIFIER_KEYS, character_to_key
+from capgame.tui.textual_internals.common import KITTY_MODIFIER_KEYS, character_to_key
 
 # The kitty keyboard protocol reports these when they are pressed alone, before the key that they modify.
 MODIFIER_KEYS = frozenset((*KITTY_MODIFIER_KEYS, "caps_lock", "num_lock", "scroll_lock"))

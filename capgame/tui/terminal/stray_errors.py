@@ -13,7 +13,7 @@ from typing import Any
 
 from textual.app import App
 
-from capgame.tui.compat.common import crash_app, crash_app_from_thread
+from capgame.tui.textual_internals.common import crash_app, crash_app_from_thread
 
 
 @contextmanager

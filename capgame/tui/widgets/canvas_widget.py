@@ -17,7 +17,7 @@ from textual.strip import Strip
 from textual.widget import Widget
 
 from capgame.render.canvas import Canvas, ClickTarget, StyledRun, diff_runs
-from capgame.tui.compat.common import DirectUpdate
+from capgame.tui.textual_internals.common import DirectUpdate
 
 
 class CanvasWidget(Widget):

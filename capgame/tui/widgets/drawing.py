@@ -9,8 +9,8 @@ from textual.geometry import Region, Size
 from textual.strip import Strip
 
 from capgame.render.canvas import Canvas
-from capgame.tui.compat.common import measure_again
 from capgame.tui.engine.extras import Extra, contain_errors
+from capgame.tui.textual_internals.common import measure_again
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 
 if TYPE_CHECKING:

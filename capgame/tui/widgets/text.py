@@ -27,7 +27,7 @@ from textual.widget import Widget
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import COLUMN, RULE, Flow, Line, Piece, StyledText, flatten, join_styled
 from capgame.render.glyphs import RenderMode, to_ascii
-from capgame.tui.compat.common import measure_again
+from capgame.tui.textual_internals.common import measure_again
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.scrolling import ScrollArea

@@ -28,12 +28,12 @@ from capgame.records.progress import Progress
 from capgame.runtime.pools.base import Pool, WorkerLost, pack_task, run_packed_task, unpack_result
 from capgame.runtime.user_files import LOADED_FILES, UserFile, match_loaded_files
 from capgame.tui.app.application import CapgameApp
-from capgame.tui.compat.socket_driver import send_download, socket_driver_factory
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import find_first_level
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.terminal.crashes import save_crash_report
 from capgame.tui.terminal.signals import handle_exit_signals
+from capgame.tui.textual_internals.socket_driver import send_download, socket_driver_factory
 
 # Light enough for ten simultaneous games on two cores.
 SERVED_OPTIONS = PlayerOptions(map_fps=12, panel_fps=3, prepares_rewind=False, kernel="stepped")

@@ -39,7 +39,7 @@ EXCLUDED_MODULES = (
     "capgame.__main__", "capgame.cli", "capgame.tools", "capgame.pytest_plugin",
     "capgame.sim.live", "capgame.tui.app.launch", "capgame.tui.editor",
     "capgame.tui.engine.trio_guest", "capgame.tui.viewers.history_screen",
-    "capgame.tui.viewers.recorded", "capgame.web.server", "capgame.tui.compat.socket_driver",
+    "capgame.tui.viewers.recorded", "capgame.web.server", "capgame.tui.textual_internals.socket_driver",
     "capgame.api", "capgame.game.real", "capgame.tui.real", "pygments.lexers",
 )  # fmt: skip
 # Modules that import these cannot be in the image, and go into the `rest` archive.

@@ -24,12 +24,12 @@ from capgame.records.submissions.extraction import find_recordings
 from capgame.runtime.pools.base import run_packed_task
 from capgame.runtime.text_encoding import decode_text
 from capgame.tui.app.application import CapgameApp
-from capgame.tui.compat.page_driver import PageTerminal
 from capgame.tui.messages import CodePasted, FollowLink, OpenEditor, SaveImported
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import FIRST_LEVEL_ID
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.terminal.crashes import format_crash_report
+from capgame.tui.textual_internals.page_driver import PageTerminal
 from capgame.web.static.adapters import MirroredFolder, PostMessage, WebWorkers
 from capgame.web.static.paths import LEVEL_FOLDERS
 

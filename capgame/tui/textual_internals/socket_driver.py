@@ -20,7 +20,7 @@ from textual.constants import ESCAPE_DELAY
 from textual.driver import Driver
 from textual.drivers.web_driver import WebDriver
 
-from capgame.tui.compat.common import active_driver
+from capgame.tui.textual_internals.common import active_driver
 
 READ_CHUNK_BYTES = 4_096
 DOWNLOAD_OSC = 7710  # a number that no terminal assigns

@@ -20,7 +20,7 @@ from textual.app import App
 from textual.drivers import linux_driver
 
 from capgame.runtime.job_control import is_in_background, wait_for_foreground
-from capgame.tui.compat.common import crash_app_from_thread
+from capgame.tui.textual_internals.common import crash_app_from_thread
 
 EOF_SLEEP_S = 0.1
 BACKGROUND_SLEEP_S = 0.05
