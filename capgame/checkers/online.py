@@ -76,29 +76,29 @@ class FallbackChecker:
         return gather_anomalies(self._main.complete(op), self._weaker.complete(op))
 
 
-def replay_anomalies(referee: OnlineChecker, operations: Iterable[Operation], budget: CheckBudget) -> Iterator[Anomaly]:
+def replay_anomalies(checker: OnlineChecker, operations: Iterable[Operation], budget: CheckBudget) -> Iterator[Anomaly]:
     """Run the checker over recorded operations and yield its anomalies. Raises BudgetExhausted."""
     for called, op in iter_events(operations):
         budget.step()
         if called:
-            referee.invoke(op)
-        elif anomaly := referee.complete(op):
+            checker.invoke(op)
+        elif anomaly := checker.complete(op):
             for part in anomaly.split():
                 # keep only the plain string, to save memory: there may be a million anomalies
                 yield replace(part, sentence=str(part.sentence), also=())
 
 
-def run_online_checker(referee: PartialOnlineChecker, recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:
+def run_online_checker(checker: PartialOnlineChecker, recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:
     """Check a recorded history. A skipped key or an exhausted budget turns a valid verdict into unknown."""
     anomalies: list[Anomaly] = []
     stop_reason = ""
     try:
-        anomalies.extend(replay_anomalies(referee, recorded.operations, budget))
+        anomalies.extend(replay_anomalies(checker, recorded.operations, budget))
     except Undecided as undecided:
         stop_reason = str(undecided)
     except BudgetExhausted as exhausted:
         stop_reason = str(exhausted)
-    return _build_result(anomalies, stop_reason, referee.unjudged, recorded)
+    return _build_result(anomalies, stop_reason, checker.unjudged, recorded)
 
 
 def _build_result(

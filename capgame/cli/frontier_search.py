@@ -208,7 +208,7 @@ def _write(level: Level, original: bytes, text: str) -> bool:
     try:
         is_same = path.exists() and path.read_bytes() == original
         path = path if is_same else unused_path(path.with_name(f"{path.name}.found"))
-        write_document(path, EncodedText.of(original).spelled(text))
+        write_document(path, EncodedText.of(original).encode(text))
     except OSError as error:
         raise BadInput(Problem("--write", str(path), tr("errors.a-writable-file"), describe_os_error(error))) from None
     print_error(format_paragraph(tr("search.wrote" if is_same else "search.wrote-beside", file=str(path))))

@@ -61,7 +61,7 @@ class FinalCopies:
                 for key, values in service.final_values.items()
             }
         )
-        self._has_leaders, self._lacks_leader = bool(service.cluster.reigns), service.lacks_leader
+        self._has_leaders, self._lacks_leader = bool(service.cluster.leaderships), service.lacks_leader
         self._is_down = self._has_leaders and self._lacks_leader
         answering = set() if self._is_down else set[str]().union(*self._answers.values())
         self._responders = {name: service.responders.get(name, name) for name in self._names if name in answering}

@@ -79,7 +79,7 @@ class ForkLog:
     def _can_hide_updates(self) -> bool:
         """Return whether the log is needed: leaderless replicas can stay forked, and values show single updates."""
         service = self._service
-        if service.cluster.reigns:
+        if service.cluster.leaderships:
             return False
         return service.workload.reader.shows_updates and service.inspector.can_stay_forked
 

@@ -183,13 +183,13 @@ class HarmLog:
             return
         leader = self._service.cluster.takeovers[-1].node
         recent = self._updates_since_takeover()
-        self.harms.rivalled.update(op.id for op in recent if op.node != leader)
-        disputed = set(self.harms.rivalled)
+        self.harms.split_brain_writes.update(op.id for op in recent if op.node != leader)
+        disputed = set(self.harms.split_brain_writes)
         if not is_displaced:  # a write that every replica has belongs to no side
             disputed &= set[int]().union(*(replica.all_lacking for replica in records.replicas.values()))
         for replica in records.replicas.values():
             if replica.held & disputed:
-                self.harms.rivalled |= replica.all_lacking & {op.id for op in recent}
+                self.harms.split_brain_writes |= replica.all_lacking & {op.id for op in recent}
 
     def _note_surplus(self, records: ClusterRecords) -> None:
         """Note the harms of `SURPLUS_KINDS` that the ledger would find if it closed on these records."""

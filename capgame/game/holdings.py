@@ -71,7 +71,7 @@ class HoldingsTracker:
     def catch_up(self, probe: ReplicaProbe, names: Sequence[str]) -> None:
         """Index the new operations, and let the probe reuse the reports on sums. This reads no replica."""
         self._follow_history()
-        generation = (*names, *probe.nodes.values(), len(self._service.cluster.reigns))
+        generation = (*names, *probe.nodes.values(), len(self._service.cluster.leaderships))
         if generation != self._generation:  # after a restart or a takeover, any copy may have lost anything
             self._generation, self._states, self._ancestries = generation, {}, {}
             self.unsettled = dict.fromkeys(self.indexes)

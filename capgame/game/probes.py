@@ -42,7 +42,7 @@ def describe_probe(service: ServiceState, name: str, faults: Sequence[ActiveFaul
     elif load_rate:
         problems.append(tr("console.is-loaded"))
     problems += [links.clause for links in degraded if links.reading not in service.reported_links]
-    known_problems = [links.briefly for links in degraded if links.reading in service.reported_links]
+    known_problems = [links.short_clause for links in degraded if links.reading in service.reported_links]
 
     role = "replica" if status.role == "holder" else status.role  # every escrow node holds a share
     report = _summarize_problems(name, role, problems, known_problems)
@@ -105,7 +105,7 @@ def _machine_problems(machine: Machine, status: NodeStatus, cut_clauses: Sequenc
         tr("console.is-busy"): queue is not None and queue.overloaded and not status.catching_up,
     }
     problems = [clause for clause, applies in conditions.items() if applies]
-    if queue and queue.strained and not (queue.overloaded or status.catching_up or machine.slowness > 1):
+    if queue and queue.is_over_half_full and not (queue.overloaded or status.catching_up or machine.slowness > 1):
         problems.append(tr("console.is-behind-with-work", waiting=queue.length))
     return problems
 
@@ -139,7 +139,7 @@ def _append_lock_status(service: ServiceState, name: str, report: str) -> str:
     """Extend a probe report with the fencing tokens and the numbers of paused and crashed lock workers."""
     if tokens := describe_tokens(service, name):
         report = tr("console.and-tokens", found=report, tokens=capitalize(tokens))
-    owners = [worker.owner for workers in service.worker_groups for worker in workers.everybody.values()]
+    owners = [worker.owner for workers in service.worker_groups for worker in workers.by_name.values()]
     paused = sum(owner.alive and owner.paused for owner in owners)
     dead = sum(not owner.alive for owner in owners)
     return tr("console.workers-out", found=report, paused=paused, dead=dead) if paused or dead else report
@@ -153,7 +153,7 @@ def describe_tokens(service: ServiceState, name: str) -> str:
     node, workload = service.cluster.machines[name].node, service.workload
     if not workload.takes_locks or not isinstance(node, Strategy):
         return ""
-    locks = [f"{workload.letter}{index}" for index in range(workload.demand.parameters[workload.words.keys])]
+    locks = [f"{workload.key_prefix}{index}" for index in range(workload.demand.parameters[workload.words.keys])]
     if isinstance(node, ProtectedResource):
         message_id, tokens = "console.tokens-seen", [node.token_seen(lock) for lock in locks]
     else:

@@ -60,8 +60,8 @@ class ReplicaProbe:
     @property
     def may_have_discarded(self) -> bool:
         """Whether the replicas follow a leader, and a change of leader or a restart may have cost them updates."""
-        reigns = self._service.cluster.reigns
-        return len(reigns) > 1 or (bool(reigns) and self.has_restarted)
+        leaderships = self._service.cluster.leaderships
+        return len(leaderships) > 1 or (bool(leaderships) and self.has_restarted)
 
     def states(self, name: str, keys: Sequence[str]) -> list[State]:
         """Return a replica's states as it keeps them, which is much faster than asking for each `value`."""
@@ -187,7 +187,7 @@ def losses_at(service: ServiceState, keys: Iterable[str]) -> list[Anomaly]:
 
 def _contenders(service: ServiceState, probe: ReplicaProbe) -> list[list[str]]:
     running = list(probe.nodes)
-    if service.cluster.reigns:
+    if service.cluster.leaderships:
         leader = service.leader_name()
         return [[leader] if leader in running and service.statuses()[leader].leads else running]
     keeps_newest = service.workload.reader.overwrites or service.config.strategy.by_majority
@@ -207,7 +207,7 @@ def _keys_in_doubt(service: ServiceState, probe: ReplicaProbe, contenders: list[
         return list(updates)
 
     def is_safe(key: str) -> bool:
-        if not service.cluster.reigns and any(map(workload.reader.removes, updates[key])):
+        if not service.cluster.leaderships and any(map(workload.reader.removes, updates[key])):
             return False  # a merge may bring back what a reported removal took out
         report = probe.report(contenders[0][0], key)
         return report is not None and all(report.includes(op.id) for op in updates[key] if took_effect(op))

@@ -66,13 +66,13 @@ class ReplicaSnapshots:
         """Return a snapshot of the values and reports of each of these nodes that is running."""
         probe = ReplicaProbe(self._service)
         keys = self._reader.updates_by_key(self._service.judge.history.operations)
-        has_leaders = bool(self._service.cluster.reigns)
+        has_leaders = bool(self._service.cluster.leaderships)
         snapshots = {}
         for name in names:
             if name in probe.nodes:
                 values = {key: probe.stored_values([name], key).get(name) for key in keys}
                 reports = {key: probe.report(name, key) for key in keys}
                 # A node that is in the middle of taking the lead may not be able to give its status.
-                is_follower = has_leaders and probe.nodes[name].office.epoch == 0
+                is_follower = has_leaders and probe.nodes[name].latest_leader_term.epoch == 0
                 snapshots[name] = Snapshot(values, reports, is_follower)
         return snapshots

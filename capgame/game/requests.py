@@ -166,9 +166,9 @@ class RequestSender:
             operation = group.send(*call, retry=request.retry)
             self._workers[name] = list(dict.fromkeys((*self._workers.get(name, ()), operation.process)))
             return operation, self._workers[name]
-        home = next((self._clients[region] for region, own in self.residents.items() if own == name), None)
+        home = next((self._clients[region] for region, own in self.default_clients.items() if own == name), None)
         client = self._named_clients.setdefault(
-            name, home.resident if isinstance(home, RequestClients) else ManualClient()
+            name, home.default_client if isinstance(home, RequestClients) else ManualClient()
         )
         if request.client:
             client.prefer_first_session()
@@ -179,13 +179,13 @@ class RequestSender:
         return self._clients.get(region) or next(iter(self._clients.values()))
 
     @property
-    def residents(self) -> dict[str, str]:
+    def default_clients(self) -> dict[str, str]:
         """The name of each region's own client."""
         names = iter(RESIDENT_NAMES)
         return {region: next(names, f"{region}-client") for region in self._clients}
 
     def client_for(self, request: ManualRequest) -> str:
-        return request.client or self.residents[self._group_for(request).group]
+        return request.client or self.default_clients[self._group_for(request).group]
 
     def listen(self, listener: MessageListener) -> None:
         """Set the listener for all messages from now on.

@@ -89,7 +89,7 @@ class Service:
             self.workload.sequential,
             product=self.name if host is not None else "",
             host=host.cluster if host is not None else None,
-            seat=config.strategy.seat,
+            monitor_class=config.strategy.monitor_node_class,
         )
         self.cluster.stocks = self.workload.stocks
         self.cluster.write_order = self.workload.write_order
@@ -114,9 +114,9 @@ class Service:
             self.cluster.machines[name].before_crash = partial(self._before_crash, name)
         self.move_tracker = MoveTracker(self)
         self._log_growth = LogGrowthMeter(self)
-        timeline.onlookers.append(self.move_tracker.report_progress)
+        timeline.observers.append(self.move_tracker.report_progress)
         if config.strategy.has_primary():
-            timeline.onlookers.append(self._log_growth.sample)
+            timeline.observers.append(self._log_growth.sample)
         regions = (region for region in self.level.cluster.regions if region.clients)
         self.arrivals = {region.name: self._draw_arrivals(region.name, region.clients) for region in regions}
         self.judge = self._create_judge(log.of(self.name) if self.name else log, partial(explain, self))
@@ -129,10 +129,10 @@ class Service:
         name = self.cluster.address + group
         return draw_arrivals(self.timeline.streams, name, steps, level.duration_us, level.workload.shares)
 
-    def lengthen(self) -> None:
+    def extend_duration(self) -> None:
         """Add the seconds and the arrivals that `level` has beyond the duration so far. Earlier ones stay the same."""
         meters = self.judge.meters
-        meters.lengthen(self.level.duration_us)
+        meters.extend_duration(self.level.duration_us)
         weights = parse_amounts(self.level.score.weights)
         for region in self.level.cluster.regions:
             if not region.clients:
@@ -156,14 +156,14 @@ class Service:
             self.workload.lease_rules = partial(read_lease_rules, self.cluster, TTL.of(self.cluster.knobs))
         judge = Judge(self.timeline, self.workload, model, meters, parse_amounts(rules.prices), explain, log)
         if checks_split_brain(self.level):
-            judge.split_brain = SplitBrainChecker(self.cluster.reigns, explain)
+            judge.split_brain = SplitBrainChecker(self.cluster.leaderships, explain)
         return judge
 
     def _create_node(self, machine: Machine, cluster: Cluster, boot: int) -> Node:
         """Return the process for a machine: the strategy's node, or the resource that locks protect."""
         if machine.name in cluster.geography.resource:
             return ProtectedResource(machine, cluster, boot)
-        return self.config.strategy.staff(machine, cluster, boot)
+        return self.config.strategy.create_node(machine, cluster, boot)
 
     def _create_clients(self) -> Mapping[str, RequestClients | LockWorkers]:
         counters = IdCounters()
@@ -181,7 +181,7 @@ class Service:
             for group, arrivals in self.arrivals.items()
         }
         for clients in groups.values():
-            clients.elsewhere = tuple(other for other in groups.values() if other is not clients)
+            clients.other_groups = tuple(other for other in groups.values() if other is not clients)
         return groups
 
     @property
@@ -266,7 +266,9 @@ class Service:
 
     def followers(self) -> list[str]:
         """Return the running nodes that only copy a leader; none if no node has ever taken the lead."""
-        return [name for name, status in self.statuses().items() if not status.leads] if self.cluster.reigns else []
+        return (
+            [name for name, status in self.statuses().items() if not status.leads] if self.cluster.leaderships else []
+        )
 
     def hinted_keys(self) -> list[str]:
         """Return the key of every hint that is waiting for handoff."""
@@ -293,7 +295,7 @@ class Service:
     def notify(self, text: str) -> str:
         """Queue a notice for the pager, and return it with the product's name as a prefix, if there is one."""
         notice = punctuate("{}: {}", self.name, text) if self.name else text
-        self.cluster.news.append((self.timeline.now, notice))
+        self.cluster.move_reports.append((self.timeline.now, notice))
         return notice
 
     def log_growth(self, name: str, seconds: int = LOG_GROWTH_WINDOW_S) -> int | None:
@@ -312,7 +314,7 @@ class Service:
         if leading:
             highest = max(epoch for epoch, _ in leading)
             return next(name for epoch, name in leading if epoch == highest)
-        return self.cluster.reigns[-1].node if self.cluster.reigns else self.cluster.members[0]
+        return self.cluster.leaderships[-1].node if self.cluster.leaderships else self.cluster.members[0]
 
     def removed_nodes(self) -> list[str]:
         """Return the nodes that no leader counts as members any more.
@@ -339,7 +341,7 @@ class Service:
         now, fog = self.timeline.now, self.level.cluster.fog
         windows = {group: self.judge.meters.group_window(group, now) for group in self.clients}
         return any(
-            window.neglected or (window.wrong and not fog and not self.tolerates_anomalies(group))
+            window.is_degraded or (window.wrong and not fog and not self.tolerates_anomalies(group))
             for group, window in windows.items()
         )
 

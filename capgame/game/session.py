@@ -146,7 +146,7 @@ class Session:
     @property
     def _workers(self) -> Mapping[str, LockWorker]:
         """A live view of all lock workers by name; it includes workers that are created later."""
-        return ChainMap(*(crew.everybody for service in self.services for crew in service.worker_groups))
+        return ChainMap(*(worker_group.by_name for service in self.services for worker_group in service.worker_groups))
 
     def _start(self) -> None:
         """Boot the machines, and schedule the faults, the clients' traffic and the level's manual requests."""
@@ -194,7 +194,9 @@ class Session:
 
     async def advance(self, until: int) -> None:
         """Run to virtual time `until`, at most to the end of the shift, and log what happened on the way."""
-        counts_before = [(len(service.cluster.takeovers), len(service.cluster.news)) for service in self.services]
+        counts_before = [
+            (len(service.cluster.takeovers), len(service.cluster.move_reports)) for service in self.services
+        ]
         await self.timeline.advance(min(until, self.duration))
         if self.level.cluster.fog:
             self.delayed_tallies.note(self.now)
@@ -214,7 +216,7 @@ class Session:
 
     def _log_cluster_events(self, service: Service, takeover_count: int, news_count: int) -> None:
         """Log a service's reports and leader changes, skipping the given numbers of earlier ones."""
-        for at, text in service.cluster.news[news_count:]:
+        for at, text in service.cluster.move_reports[news_count:]:
             self.log.emit(events.ConsoleReport(at, text))
         for takeover in service.cluster.takeovers[max(1, takeover_count) :]:  # the first leader is not a change
             at = takeover.at
@@ -288,7 +290,7 @@ class Session:
         for service, part in zip(self.services, config.parts, strict=True):
             service.level = part.level
             if is_longer:
-                service.lengthen()
+                service.extend_duration()
 
     def _begin_shift(self, level: Level) -> None:
         """Begin another shift now, for a subclass that plays several. `level.duration_us` is the time at which it ends.

@@ -70,12 +70,12 @@ class SettlePhase:
         for service in self._services:
             for machine in service.cluster.machines.values():
                 if machine.queue is not None:
-                    machine.queue.unburden()
+                    machine.queue.remove_limit()
         audits = [ReplicaAudit(service, self._excluded_nodes(), self._full_rounds) for service in self._services]
         for _ in range(MAX_SETTLE_S):
             if (yield from self._audit_round(audits)):
                 for audit in audits:
-                    audit.seconds_most = 0  # settled: no overtime unless hints or stale readers require it
+                    audit.max_seconds = 0  # settled: no overtime unless hints or stale readers require it
                 break
         timeline.seal()
         yield from self._run_overtime(audits)
@@ -89,16 +89,16 @@ class SettlePhase:
         yield from self._deliver_hints()
         for service, audit in zip(self._services, audits, strict=True):
             if audit.before_hand_off:
-                audit.seconds_most = max(audit.seconds_most, 2 * MAX_SETTLE_S)
+                audit.max_seconds = max(audit.max_seconds, 2 * MAX_SETTLE_S)
             for machine in _stale_readers(service):
                 if not _must_converge(machine):
                     machine.reads = ""
-                    audit.seconds_most = max(audit.seconds_most, MAX_SETTLE_S + 1)
+                    audit.max_seconds = max(audit.max_seconds, MAX_SETTLE_S + 1)
         elapsed_s = MAX_SETTLE_S
-        while audits := [audit for audit in audits if elapsed_s < audit.seconds_most]:
+        while audits := [audit for audit in audits if elapsed_s < audit.max_seconds]:
             if (yield from self._audit_round(audits)):
                 break
-            idle_s = (min(audit.seconds_most for audit in audits) - 1) // MAX_OVERTIME_AUDITS
+            idle_s = (min(audit.max_seconds for audit in audits) - 1) // MAX_OVERTIME_AUDITS
             if idle_s:
                 yield timeline.now + idle_s * SECOND_US
             elapsed_s += 1 + idle_s
@@ -169,14 +169,14 @@ class ReplicaAudit:
         self.before_hand_off = False  # whether hints existed when the last round began
         self._agreeing_rounds = 0  # consecutive rounds in which all replicas gave the same, unchanged answers
         self._sync_s = MAX_SYNC_ROUNDS * service.config.strategy.round_us(cluster.knobs) // SECOND_US
-        self.seconds_most = self._sync_s  # how long this service may take to settle, overtime included
+        self.max_seconds = self._sync_s  # how long this service may take to settle, overtime included
 
     def lift_fences(self) -> None:
         """Unfence every node, and allow the whole time for settling again if any was fenced."""
         self._service.lift_fences()
         if self._service.lifted_fences:
             self._nodes = self._members
-            self.seconds_most = MAX_SETTLE_S + max(MAX_SETTLE_S, self._sync_s)
+            self.max_seconds = MAX_SETTLE_S + max(MAX_SETTLE_S, self._sync_s)
 
     def begin(self, *, read_all: bool = True) -> bool:
         """Start a round of reads, and return whether no client request was in flight before it."""

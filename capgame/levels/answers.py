@@ -25,7 +25,7 @@ def without_answers(level: Level) -> Level:
     if level.shipped:
         return level
     keys = _without(_written_keys(level), ANSWER_KEYS)
-    if level.chair is not None:
+    if level.puzzle_spec is not None:
         keys[PUZZLE_KEY] = _without(keys[PUZZLE_KEY], PUZZLE_ANSWER_KEYS)
     return _rewrite(level, keys)
 
@@ -53,4 +53,6 @@ def _rewrite(level: Level, keys: Mapping[str, Any]) -> Level:
     text = "\n".join([*format_block(kept), ""])
     rewritten = load_text(text, level.path)
     assert rewritten.hash == level.hash, "the answers and the comments are no part of the hash"
-    return replace(level, source=text, plays=rewritten.plays, lesson=rewritten.lesson, chair=rewritten.chair)
+    return replace(
+        level, source=text, plays=rewritten.plays, lesson=rewritten.lesson, puzzle_spec=rewritten.puzzle_spec
+    )

@@ -27,7 +27,7 @@ LOSSLESS_MOVES = (MoveKind.READS, MoveKind.TUNE)
 
 def find_hazards(level: Level) -> Hazards:
     """Return the level's hazards. One that any product has counts for all."""
-    if level.chair is not None:  # the player chooses the faults
+    if level.puzzle_spec is not None:  # the player chooses the faults
         return Hazards()
     level = with_all_causes(level)
     has_retries = any(part.workload.retry for part in level.products or (level,))

@@ -61,7 +61,11 @@ from capgame.values.wire import UNSTORED, wire
 
 def checks_split_brain(level: Level) -> bool:
     """Return whether the level forbids or prices split brain. If it does neither, only the effects are charged."""
-    names = (*level.score.contracts, *dict(level.score.prices), *(level.chair.breaks if level.chair else ()))
+    names = (
+        *level.score.contracts,
+        *dict(level.score.prices),
+        *(level.puzzle_spec.breaks if level.puzzle_spec else ()),
+    )
     return NO_SPLIT_BRAIN in names or AnomalyKind.SPLIT_BRAIN in names
 
 
@@ -275,7 +279,7 @@ class Level:
         ConvertedFrom(DisplaySpec, lambda show: show),
         FileKey("show", tr_lazy("display.show-key"), unset=tr_lazy("display.show-unset"), hashed=False),
     ] = None
-    chair: Annotated[
+    puzzle_spec: Annotated[
         PuzzleSpec | None,
         ConvertedFrom(PuzzleSpec, check_puzzle_spec),
         FileKey("chair", tr_lazy("reference.the-puzzle-of-whoever"), unset=tr_lazy("reference.none")),
@@ -329,12 +333,12 @@ class Level:
     @property
     def is_attack(self) -> bool:
         """Whether this is a puzzle plus an attacker's faults, for another player to defend with moves."""
-        return self.chair is not None and bool(self.faults and self.moves.allow)
+        return self.puzzle_spec is not None and bool(self.faults and self.moves.allow)
 
     @property
     def is_puzzle(self) -> bool:
         """Whether this is a puzzle for the player to attack."""
-        return self.chair is not None and not self.is_attack
+        return self.puzzle_spec is not None and not self.is_attack
 
     @property
     def stars_at(self) -> tuple[int, int]:

@@ -207,7 +207,7 @@ def _chose_risky_strategy(run: RunEvidence) -> bool:
     """Return whether a strategy of the run can give wrong answers, in a level that another offer can win."""
     strategies = [STRATEGIES[product.strategy] for product in run.products if product.strategy in STRATEGIES]
     had_alternative = any(offer != run.result.offer for offer in winning_offers(run.level))
-    return had_alternative and any(strategy.sin is FailureMode.WRONG for strategy in strategies)
+    return had_alternative and any(strategy.failure_mode is FailureMode.WRONG for strategy in strategies)
 
 
 def _could_force(run: RunEvidence) -> bool:

@@ -200,7 +200,7 @@ class Progress:
         return frozenset(name for name in stored if isinstance(name, str)) if isinstance(stored, list) else frozenset()
 
     @property
-    def deeds(self) -> dict[str, str]:
+    def achievements(self) -> dict[str, str]:
         """The earned achievements, each with the id of the level in which it was earned."""
         stored = self._document.get(ACHIEVEMENTS_KEY)
         items = stored.items() if isinstance(stored, dict) else ()
@@ -258,9 +258,9 @@ class Progress:
 
         self._file.change(change)
 
-    def earn(self, deeds: Iterable[str], result: RunResult, key: str = "") -> None:
+    def earn(self, achievements: Iterable[str], result: RunResult, key: str = "") -> None:
         """Record achievements with the level and seed of the run that first earned them."""
-        done = {name: {"level": key or result.level.id, "night": result.seed} for name in deeds}
+        done = {name: {"level": key or result.level.id, "night": result.seed} for name in achievements}
         if done:
             self._file.change(
                 lambda document: document.update({ACHIEVEMENTS_KEY: done | table_at(document, ACHIEVEMENTS_KEY)})

@@ -22,11 +22,11 @@ class Alarm:
     @property
     def left(self) -> int:
         """Microseconds until the alarm is due; zero or negative once it is."""
-        return self._due - self._clock.teller.now
+        return self._due - self._clock.time_source.now
 
     def set(self, us: int) -> None:
         """Make the alarm due `us` microseconds from now, replacing the previous deadline."""
-        self._due = due = self._clock.teller.now + us
+        self._due = due = self._clock.time_source.now + us
         if self._check_at is None or due < self._check_at:
             self._schedule_check(us)
 
@@ -35,10 +35,10 @@ class Alarm:
         await self._node.wait_until(self._is_due)
 
     def _is_due(self) -> bool:
-        return self._due <= self._clock.teller.now
+        return self._due <= self._clock.time_source.now
 
     def _schedule_check(self, us: int) -> None:
-        self._check_at = self._clock.teller.now + us
+        self._check_at = self._clock.time_source.now + us
         self._node.after(us, partial(self._check, self._check_at))
 
     def _check(self, at: int, _: None) -> None:

@@ -35,7 +35,7 @@ class PendingCall:
         self.over = False
         self.grace_us = 0  # extends the timeout once it expires, so a call that ends sooner has the same trace
 
-    def hear(self, source: str, reply: Any) -> bool:
+    def record_reply(self, source: str, reply: Any) -> bool:
         """Count a reply, and return whether the call has now succeeded or failed."""
         if source in self.got or source in self.refused:
             return False

@@ -37,7 +37,7 @@ from capgame.values.wire import wire_name
 BILLION = 1_000_000_000  # microseconds per 1,000 seconds; rates count events per 1,000 seconds
 SLOW_SERVICE_US = 1_000  # the service time that `slow` multiplies if no capacity is declared
 DEFAULT_QUEUE_US = 500_000
-ARRIVAL_WINDOW_US = 4_000_000  # how long `ServiceQueue.knocks` keeps an arrival
+ARRIVAL_WINDOW_US = 4_000_000  # how long `ServiceQueue.recent_arrivals` keeps an arrival
 
 
 class QueueRecipient(Protocol):
@@ -85,7 +85,7 @@ class ServiceQueue:
         self._finish_at = 0  # when that work finishes; while paused, its remaining duration
         self._timer_id = 0  # identifies the valid completion timer; older ones are ignored
         self._seen_requests: set[tuple[str, int]] = set()  # (sender, call id) of the requests seen; never iterated
-        self.knocks: deque[WorkArrival] = deque()  # recent arrivals, admitted or not; for display only
+        self.recent_arrivals: deque[WorkArrival] = deque()  # recent arrivals, admitted or not; for display only
 
     @property
     def length(self) -> int:
@@ -104,7 +104,7 @@ class ServiceQueue:
         return self._finish_at - now + self._waiting_weight * self._service_us > self._capacity.queue_us
 
     @property
-    def strained(self) -> bool:
+    def is_over_half_full(self) -> bool:
         """Whether the queue is more than half full.
 
         Screens use this because `overloaded` flickers under overload: it clears as soon as there is room for one more
@@ -126,17 +126,17 @@ class ServiceQueue:
         kind = type(body)
         if kind is Read or kind is Write:
             request = source, call_id
-            if request in self._seen_requests or node.has_heard(request):
+            if request in self._seen_requests or node.has_received_call(request):
                 return
             self._seen_requests.add(request)
-            weight = max(1, node.weighs(body))
+            weight = max(1, node.handling_cost(body))
             self._record_arrival(home, body, weight)
             if refusal := node.turned_away(kind) or self._refusal(home, kind):
                 node.answer(source, call_id, refusal)
             else:
                 self._admit((weight, home, envelope))
             return
-        weight = node.weighs(body) if call_id >= 0 else 0
+        weight = node.handling_cost(body) if call_id >= 0 else 0
         if not weight:
             node.receive(envelope)
             return
@@ -152,7 +152,7 @@ class ServiceQueue:
             self._admit((1, self._machine, None))
 
     def _record_arrival(self, recipient: QueueRecipient, body: Any, weight: int) -> None:
-        now, knocks = recipient.timeline.now, self.knocks
+        now, knocks = recipient.timeline.now, self.recent_arrivals
         knocks.append((now, recipient, body, weight))
         while knocks[0][0] < now - ARRIVAL_WINDOW_US:
             knocks.popleft()
@@ -175,7 +175,7 @@ class ServiceQueue:
         weight, recipient, envelope = item
         if envelope is not None and recipient.node is not None and type(envelope[2]) not in (Read, Write):
             # The node may have learned some of it while it was queued.
-            weight = min(weight, recipient.node.weighs(envelope[2]))
+            weight = min(weight, recipient.node.handling_cost(envelope[2]))
         self._in_service = item
         self._finish_in(weight * self._service_us)
 
@@ -197,7 +197,7 @@ class ServiceQueue:
             self._start_service(following)
         _deliver(done)
 
-    def unburden(self) -> None:
+    def remove_limit(self) -> None:
         """Remove the capacity limit, so that the final reads after a shift are not delayed."""
         self._capacity = UNLIMITED_CAPACITY
         self.slow(1)

@@ -136,7 +136,7 @@ class RequestClients(ClientGroup):
         counters: IdCounters,
     ) -> None:
         super().__init__(cluster, group, arrivals, counters)
-        self.elsewhere: tuple[RequestClients, ...] = ()  # the other groups, to whose regions clients may roam
+        self.other_groups: tuple[RequestClients, ...] = ()  # the other groups, to whose regions clients may roam
         streams = cluster.timeline.streams
         stream_name = cluster.address + group
         self._retry_draw = streams.draw(f"retry/{stream_name}")
@@ -145,7 +145,7 @@ class RequestClients(ClientGroup):
         self._behavior = habits
         self._recorder = recorder
         self._idle: defaultdict[str, deque[ClientSession]] = defaultdict(deque)  # by the group that they are visiting
-        self.resident = ManualClient()  # sends the manual requests that name no client
+        self.default_client = ManualClient()  # sends the manual requests that name no client
         self._sessions_opened = 0
         self._evidence = cluster.evidence
         self._calls: dict[int, PendingOperation] = {}  # by the call id of each unanswered attempt
@@ -163,7 +163,7 @@ class RequestClients(ClientGroup):
 
     def send(self, node: str, f: str, key: str, value: Any, *, retry: bool = False) -> Operation:
         """Send a manual request to `node` as this region's own client, and return its entry in the history."""
-        return self.send_as(self.resident, node, f, key, value, retry=retry)
+        return self.send_as(self.default_client, node, f, key, value, retry=retry)
 
     def send_as(self, client: ManualClient, node: str, f: str, key: str, value: Any, *, retry: bool) -> Operation:
         """Send a manual request from this region, for a client that may have been elsewhere."""
@@ -174,7 +174,7 @@ class RequestClients(ClientGroup):
 
     def record_done(self, node: str, f: str, key: str, value: Any) -> None:
         """Enter an update in the history that the operator has carried out at `node`, without a request."""
-        self._complete(self._invoke_manual(self.resident, node, f, key, value, 0), OK, Ok(value, node))
+        self._complete(self._invoke_manual(self.default_client, node, f, key, value, 0), OK, Ok(value, node))
 
     def _invoke_manual(
         self, client: ManualClient, node: str, f: str, key: str, value: Any, retries: int
@@ -216,11 +216,11 @@ class RequestClients(ClientGroup):
 
     def _choose_location(self) -> RequestClients:
         """Choose the group from which an arrival is sent. It is drawn per arrival, so replies do not affect roaming."""
-        if not (self._behavior.roaming_ppm and self.elsewhere):
+        if not (self._behavior.roaming_ppm and self.other_groups):
             return self
         roams = chance(self._roam_draw, self._behavior.roaming_ppm)
-        index = random_below(self._roam_draw, len(self.elsewhere))
-        return self.elsewhere[index] if roams else self
+        index = random_below(self._roam_draw, len(self.other_groups))
+        return self.other_groups[index] if roams else self
 
     def _open_session(self, location: RequestClients) -> ClientSession:
         self._sessions_opened += 1

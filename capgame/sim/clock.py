@@ -30,9 +30,9 @@ class MachineClock:
         self._drift_ppm = 0
         self._offset_us = 0  # how far jumps have put `wall` ahead of `now`
         self.skew_us = 0  # additional error in `wall` from the time server
-        self.corrections = 0  # number of times `set_right` changed the clock
+        self.corrections = 0  # number of times `reset_wall_clock` changed the clock
         self.drift_changes: list[tuple[int, int]] = []  # (true time, ppm)
-        self.teller: TimeSource = true  # fast path for `now`: the timeline itself until this clock has drifted
+        self.time_source: TimeSource = true  # fast path for `now`: the timeline itself until this clock has drifted
 
     @property
     def now(self) -> int:
@@ -59,7 +59,7 @@ class MachineClock:
         """Move the wall clock by `us` microseconds."""
         self._offset_us += us
 
-    def set_right(self) -> bool:
+    def reset_wall_clock(self) -> bool:
         """Reset the wall clock to true time plus skew. Drift continues. Return False if it was already correct."""
         correct_offset_us = self._true_time.now - self.now
         if self._offset_us == correct_offset_us:
@@ -73,4 +73,4 @@ class MachineClock:
         self._ahead_us, self._drift_since = self.now - self._true_time.now, self._true_time.now
         self._drift_ppm = ppm
         self.drift_changes.append((self._drift_since, ppm))
-        self.teller = self if ppm or self._ahead_us else self._true_time
+        self.time_source = self if ppm or self._ahead_us else self._true_time

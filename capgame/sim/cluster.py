@@ -70,7 +70,7 @@ class Cluster:
         *,
         product: str = "",
         host: Cluster | None = None,
-        seat: Callable[[Machine, Cluster, int], Incarnation] | None = None,  # like `make`, for monitor sites
+        monitor_class: Callable[[Machine, Cluster, int], Incarnation] | None = None,  # like `make`, for monitor sites
     ) -> None:
         self.timeline = timeline
         self.product = product  # empty unless several products share the machines
@@ -94,23 +94,23 @@ class Cluster:
         # A tracer calls it with the node, the sender and the message, just before the node handles that message.
         self.explain_rejection: Callable[[str, str, Any], Rejection | None] = lambda *_: None
         self.knob_changes: list[tuple[int, str, Any]] = []  # (time, knob, value)
-        self.reigns: list[Leadership] = []  # every time that a node began to lead
+        self.leaderships: list[Leadership] = []  # every time that a node began to lead
         self.before_takeover: Callable[[], None] | None = None  # must not affect the run
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch
-        self.news: list[tuple[int, str]] = []  # (time, text) of moves that finished later
+        self.move_reports: list[tuple[int, str]] = []  # (time, text) of moves that finished later
         self.aborts: list[tuple[int, str]] = []  # (time, node) for each node that stopped on a corrupt log
 
         self.network = _build_network(timeline, geography, product)
         sites = dedicated_sites(geography)
         if host is not None:
-            host.network.tenants.append(self.network)
+            host.network.colocated.append(self.network)
         self.links: dict[str, dict[str, Link]] = {
             name: self.network.leaving(name)
             for name in (*geography.nodes, *map(client_endpoint, geography.groups), *sites)
         }
         self.machines: dict[str, Machine] = self._create_machines(make, host)
-        self.seats: dict[str, Machine] = self._create_monitor_machines(sites, seat or make, host)
-        for name, machine in (*self.machines.items(), *self.seats.items()):
+        self.monitor_machines: dict[str, Machine] = self._create_monitor_machines(sites, monitor_class or make, host)
+        for name, machine in (*self.machines.items(), *self.monitor_machines.items()):
             self.network.attach(name, machine)
 
     def _create_machines(
@@ -139,7 +139,7 @@ class Cluster:
                 name,
                 region,
                 lambda machine, boot: make(machine, self, boot),
-                host=host.seats[name] if host is not None else None,
+                host=host.monitor_machines[name] if host is not None else None,
             )
             for name, region in sites.items()
         }
@@ -149,25 +149,29 @@ class Cluster:
         """The prefix that distinguishes this product's names from other products': "product:" or ""."""
         return f"{self.product}:" if self.product else ""
 
-    def note_reign(self, reign: Leadership) -> None:
+    def record_leadership(self, leadership: Leadership) -> None:
         """Record that a node began to lead, and also a takeover if the epoch is newer or has changed hands.
 
         A primary that restarts in its old epoch does not count as a takeover.
         """
-        self.reigns.append(reign)
-        self.evidence.note_epoch(reign.epoch)
+        self.leaderships.append(leadership)
+        self.evidence.note_epoch(leadership.epoch)
         last = self.takeovers[-1] if self.takeovers else None
-        if last is None or reign.epoch > last.epoch or (reign.epoch == last.epoch and reign.node != last.node):
+        if (
+            last is None
+            or leadership.epoch > last.epoch
+            or (leadership.epoch == last.epoch and leadership.node != last.node)
+        ):
             if self.before_takeover is not None:
                 self.before_takeover()
-            self.takeovers.append(reign)
+            self.takeovers.append(leadership)
 
     def attach_clients(self, group: str, clients: Endpoint) -> None:
         self.network.attach(client_endpoint(group), clients)
 
     def boot(self) -> None:
         """Boot all machines in the level's order, then the monitor sites."""
-        for machine in (*self.machines.values(), *self.seats.values()):
+        for machine in (*self.machines.values(), *self.monitor_machines.values()):
             machine.boot()
 
     def connect(self, client: str, node: str, one_way_us: int) -> None:
@@ -205,11 +209,11 @@ class Cluster:
         self._last_epoch += 1
         return self._last_epoch
 
-    def eyes(self, site: str = "") -> Incarnation | None:
+    def monitor_node(self, site: str = "") -> Incarnation | None:
         """Return the node at a monitor site (default: the one that the console uses), or None if it is down."""
         monitor = self.geography.monitor or MonitorConfig()
         site = site or monitor.at or (*monitor.sites, *self.copies)[0]
-        return {**self.machines, **self.seats}[site_endpoint(site, self.geography)].node
+        return {**self.machines, **self.monitor_machines}[site_endpoint(site, self.geography)].node
 
     @property
     def nodes(self) -> list[Incarnation]:

@@ -59,7 +59,7 @@ class Disk:
         self._cells[name] = value
         self._journal.append(lambda: self._restore(name, old))
 
-    def lay_down(self, name: Hashable, value: Any) -> None:
+    def preload(self, name: Hashable, value: Any) -> None:
         """Store a value as if it had been there before the run. It needs no sync, and only a wipe removes it."""
         assert not self._journal, "lay_down() must be called before the run"
         self._cells[name] = value

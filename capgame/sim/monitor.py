@@ -76,7 +76,7 @@ class SiteMonitor(NodeComponent):
         detect: int = self.node.cluster.knobs.get("detect", monitor.detect_us)
         return detect
 
-    async def patrol(self) -> None:
+    async def run_monitor(self) -> None:
         """Run `look` and `watch` periodically, forever."""
         while True:
             self.look()
@@ -109,7 +109,7 @@ class SiteMonitor(NodeComponent):
             self.last_leader, self._leader_seen_at = source, self.node.now
 
     @on(MonitorReport)
-    def hear_report(self, source: str, report: MonitorReport) -> None:
+    def record_report(self, source: str, report: MonitorReport) -> None:
         """Store another site's report.
 
         The first report after a gap has its suspicions removed, because they date from before the links came back.
@@ -118,9 +118,9 @@ class SiteMonitor(NodeComponent):
         if previous is None or self.node.now - previous[0] >= REPORT_TTL_US:
             report = report._replace(missed=(), leaderless=False)
         self._reports[source] = (self.node.now, report)
-        self.hear_recovery(report.recovered)
+        self.record_recovery(report.recovered)
 
-    def hear_recovery(self, epoch: int) -> None:
+    def record_recovery(self, epoch: int) -> None:
         """Record a failover to `epoch`, unless a later one is known."""
         if epoch > self.recovered:
             self.recovered, self.recovered_at = epoch, self.node.now
@@ -141,7 +141,7 @@ class SiteMonitor(NodeComponent):
         return last_ping is not None and self.node.now - last_ping.at < REPORT_TTL_US
 
     @property
-    def opinions(self) -> dict[str, MonitorReport]:
+    def current_reports(self) -> dict[str, MonitorReport]:
         """The current reports of this site and of the sites that it can hear, in the level's order."""
         fresh = {site: report for site, (at, report) in self._reports.items() if self.node.now - at < REPORT_TTL_US}
         fresh[self.node.name] = self.report()
@@ -152,17 +152,17 @@ class SiteMonitor(NodeComponent):
 
     def missing(self, name: str) -> bool:
         """Return whether a quorum of sites cannot see the machine."""
-        return sum(name in report.missed for report in self.opinions.values()) >= self._quorum()
+        return sum(name in report.missed for report in self.current_reports.values()) >= self._quorum()
 
     @property
     def headless(self) -> bool:
         """Whether a quorum of sites see no leader."""
-        return sum(report.leaderless for report in self.opinions.values()) >= self._quorum()
+        return sum(report.leaderless for report in self.current_reports.values()) >= self._quorum()
 
     @property
     def acts(self) -> bool:
         """Whether this site is the one that acts for all the sites that it can hear."""
-        return next(iter(self.opinions)) == self.node.name
+        return next(iter(self.current_reports)) == self.node.name
 
     def begin(self, function: Callable[[], Coroutine[Any, Any, object]]) -> None:
         """Start a monitor task, which is not cancelled when the node changes its role as a replica."""
@@ -177,10 +177,10 @@ class MonitorNode(Node, SiteMonitor):
         SiteMonitor.__init__(self, self)
 
     async def main(self) -> None:
-        await self.patrol()
+        await self.run_monitor()
 
 
 def console_monitor(cluster: Cluster, site: str = "") -> SiteMonitor | None:
     """Return the monitor at `site` (default: the one that the console uses), or None if it is down."""
-    node = cluster.eyes(site)
+    node = cluster.monitor_node(site)
     return node.part(SiteMonitor) if node is not None else None

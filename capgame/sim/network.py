@@ -102,10 +102,10 @@ class Link:
         "_trace_label",
         "down",
         "endpoint",
+        "is_impaired",
         "one_way_us",
         "source",
         "target",
-        "troubled",
         "watcher",
     )
 
@@ -118,7 +118,7 @@ class Link:
         self.watcher: MessageObserver | None = None
         self.down = 0  # number of faults that currently cut the link
         self._faults: list[ImpairmentGroup] = []  # in start order, which affects the rounding of probabilities
-        self.troubled = False
+        self.is_impaired = False
         self._free_at = 0  # when the bandwidth queue will be empty
         self._timeline = timeline
         # Bound once, because every message uses them.
@@ -141,7 +141,7 @@ class Link:
         timeline = self._timeline
         now = timeline.now
         arrives = now + self._min_transit_us + floor(self._draw_transit() * self._jitter_span_us)
-        if self.down or self.troubled:
+        if self.down or self.is_impaired:
             self._carry_impaired(call_id, body, text, arrives)
             return
         if text:  # empty if the run has no trace
@@ -155,7 +155,7 @@ class Link:
     def _carry_impaired(self, call_id: int, body: Any, text: str, arrives: int) -> None:
         timeline, draw = self._timeline, self._draw_impairment
         delay_us, loss_ppm, duplicate_ppm, reorder_ppm, bandwidth_milli = (
-            self.trouble if self.troubled else NO_IMPAIRMENT
+            self.trouble if self.is_impaired else NO_IMPAIRMENT
         )
         lost, duplicated, reordered = chance(draw, loss_ppm), chance(draw, duplicate_ppm), chance(draw, reorder_ppm)
         queued_us = self._reserve_slot(bandwidth_milli) if bandwidth_milli and not self.down else 0
@@ -204,22 +204,22 @@ class Link:
             combined = group.after(combined)
         return combined
 
-    def disturb(self, trouble: LinkImpairment) -> None:
+    def impair(self, trouble: LinkImpairment) -> None:
         """Add an impairment."""
         if not self._faults or self._faults[-1].trouble != trouble:
             self._faults.append(ImpairmentGroup(trouble))
         self._faults[-1].count += 1
-        self.troubled = self.troubled or any(trouble)
+        self.is_impaired = self.is_impaired or any(trouble)
 
     def calm(self, trouble: LinkImpairment) -> None:
-        """Remove one impairment that `disturb` added."""
+        """Remove one impairment that `impair` added."""
         index = [group.trouble for group in self._faults].index(trouble)
         self._faults[index].count -= 1
         for later in self._faults[index + 1 :]:
             later.joined.clear()
         if not self._faults[index].count:
             del self._faults[index]
-        self.troubled = any(any(group.trouble) for group in self._faults)
+        self.is_impaired = any(any(group.trouble) for group in self._faults)
 
 
 class Network:
@@ -227,7 +227,7 @@ class Network:
 
     def __init__(self, timeline: Timeline, jitter_ppm: int = 100_000, product: str = "") -> None:
         self.links: dict[tuple[str, str], Link] = {}
-        self.tenants: list[Network] = []  # other products' networks on the same wires; faults apply to them too
+        self.colocated: list[Network] = []  # other products' networks on the same wires; faults apply to them too
         self._timeline = timeline
         self._jitter_ppm = jitter_ppm
         self._product = product
@@ -250,32 +250,32 @@ class Network:
         for pair in pairs:
             if pair in self.links:
                 self.links[pair].down += 1
-        for tenant in self.tenants:
-            tenant.cut(pairs)
+        for colocated in self.colocated:
+            colocated.cut(pairs)
 
     def heal(self, pairs: list[tuple[str, str]]) -> None:
         """Undo one `cut` of these links."""
         for pair in pairs:
             if pair in self.links:
                 self.links[pair].down -= 1
-        for tenant in self.tenants:
-            tenant.heal(pairs)
+        for colocated in self.colocated:
+            colocated.heal(pairs)
 
-    def disturb(self, pairs: list[tuple[str, str]], effects: dict[str, int]) -> None:
+    def impair(self, pairs: list[tuple[str, str]], effects: dict[str, int]) -> None:
         """Add an impairment to these links. `effects` holds fields of `LinkImpairment`."""
         for pair in pairs:
             if pair in self.links:
-                self.links[pair].disturb(LinkImpairment(**effects))
-        for tenant in self.tenants:
-            tenant.disturb(pairs, effects)
+                self.links[pair].impair(LinkImpairment(**effects))
+        for colocated in self.colocated:
+            colocated.impair(pairs, effects)
 
     def calm(self, pairs: list[tuple[str, str]], effects: dict[str, int]) -> None:
-        """Undo one `disturb` of these links with the same `effects`."""
+        """Undo one `impair` of these links with the same `effects`."""
         for pair in pairs:
             if pair in self.links:
                 self.links[pair].calm(LinkImpairment(**effects))
-        for tenant in self.tenants:
-            tenant.calm(pairs, effects)
+        for colocated in self.colocated:
+            colocated.calm(pairs, effects)
 
 
 def _combined_probability_ppm(first_ppm: int, second_ppm: int) -> int:

@@ -104,7 +104,7 @@ class Node:
         self.owner.abort = self._abort if self.aborts_on_corrupt_log else None
         self.ready = False  # true once `main` has started
         self.role: Role | None = None
-        self.office = LeaderTerm(0, 0)  # the latest term in which this node became leader
+        self.latest_leader_term = LeaderTerm(0, 0)  # the latest term in which this node became leader
         self._timeline = cluster.timeline
         self._links: dict[str, Link] = cluster.links[machine.name]
         self._calls: dict[int, PendingCall] = {}  # the calls that await replies, by call id
@@ -149,7 +149,7 @@ class Node:
         """Stop this node because its log is corrupt, and tell the operator."""
         if self.owner.alive:
             self.note("aborts: its log is corrupt")
-            self.tell_console(tr("crashes.aborted", node=self.name))
+            self.report_to_console(tr("crashes.aborted", node=self.name))
             self.cluster.aborts.append((self._timeline.now, self.name))
             self.machine.abort()
 
@@ -203,7 +203,7 @@ class Node:
     @property
     def now(self) -> int:
         """This machine's monotonic time, in microseconds."""
-        return self.clock.teller.now
+        return self.clock.time_source.now
 
     @property
     def wall(self) -> int:
@@ -219,15 +219,15 @@ class Node:
         if self.owner.alive:
             self._timeline.record(f"{self.name} {text}")
 
-    def tell_console(self, text: str) -> None:
+    def report_to_console(self, text: str) -> None:
         """Report the delayed result of a move to the operator console."""
-        self.cluster.news.append((self._timeline.now, text))
+        self.cluster.move_reports.append((self._timeline.now, text))
 
     def take_lead(self, epoch: int) -> None:
         """Record that this node now considers itself leader in the given term or epoch."""
-        self.office = LeaderTerm(epoch, self.now)
+        self.latest_leader_term = LeaderTerm(epoch, self.now)
         self.note(f"leads {epoch}")
-        self.cluster.note_reign(Leadership(self._timeline.now, self.name, epoch))
+        self.cluster.record_leadership(Leadership(self._timeline.now, self.name, epoch))
 
     # Sending.
 
@@ -289,8 +289,8 @@ class Node:
         if accept is not None:
             self._accepted_replies = call.got
         # With a full disk, a node leaves itself out of a call that would give it work, such as a value to store.
-        asks_itself = self.name in targets and not (self.disk.full and self.weighs(body))
-        if asks_itself and call.hear(self.name, self._handle_locally(body)):  # its own reply decides the call
+        asks_itself = self.name in targets and not (self.disk.full and self.handling_cost(body))
+        if asks_itself and call.record_reply(self.name, self._handle_locally(body)):  # its own reply decides the call
             return call.verdict(body, within)
         return await self._collect_replies(call, [name for name in targets if name != self.name], body, within)
 
@@ -364,7 +364,7 @@ class Node:
 
     @on(StreamAck)
     def _on_stream_ack(self, source: str, answer: StreamAck) -> None:
-        self.stream(source).hear(answer)
+        self.stream(source).on_ack(answer)
 
     # Receiving.
 
@@ -376,7 +376,7 @@ class Node:
             self.cluster.observer.on_receive(self.name, source, body, is_late=is_late)
         if call_id < 0:  # a reply
             call = self._calls.get(-call_id)
-            if call is not None and not call.over and call.hear(source, body):
+            if call is not None and not call.over and call.record_reply(source, body):
                 call.over = True
                 self._timeline.wake(call.task)
             return
@@ -406,11 +406,11 @@ class Node:
             if reply is not None and call_id:
                 self._reply(source, reply, -call_id)
 
-    def has_heard(self, request: tuple[str, int]) -> bool:
+    def has_received_call(self, request: tuple[str, int]) -> bool:
         """Return whether this incarnation has already received the request with this (sender, call id)."""
         return request in self._seen_requests
 
-    def weighs(self, body: Any) -> int:
+    def handling_cost(self, body: Any) -> int:
         """Return the cost of handling a message, in operations."""
         body = body.body if type(body) is StreamSegment else body
         weight = self.weights.get(type(body))

@@ -111,7 +111,7 @@ class ReliableStream:
                 self._transmit(number, body)
         self._arm_resend_timer()
 
-    def hear(self, answer: StreamAck) -> None:
+    def on_ack(self, answer: StreamAck) -> None:
         """Handle an acknowledgement: discard the acknowledged messages and send more."""
         if answer.to != self._node.boot or answer.boot < self._peer_boot:
             return  # addressed to, or sent by, an earlier incarnation

@@ -148,7 +148,7 @@ class Timeline(ABC):
         # (at, rank, ticket, owner, action, argument). Tickets are unique, so the last three are never compared.
         self.heap: list[tuple[int, int, int, EventOwner, EventAction, Any]] = []
         # Read-only callbacks, run every virtual second without counting as events.
-        self.onlookers: list[Callable[[], None]] = []
+        self.observers: list[Callable[[], None]] = []
         self._ready: deque[Task] = deque()  # the tasks to run before the next event
         self._failure: tuple[EventOwner, Exception] | None = None
         self._sealed: tuple[int, int] | None = None  # the value of `recorded` when `seal` was called
@@ -184,7 +184,7 @@ class Timeline(ABC):
     def _end_second(self, _: None) -> None:
         """Close this second of the trace, call the onlookers, and schedule the end of the next second."""
         self.trace.second(self.events)
-        for onlooker in self.onlookers:
+        for onlooker in self.observers:
             onlooker()
         self.at(self.now + SECOND_US, RANK_SECOND, self.world, self._end_second, None)
 

@@ -34,7 +34,7 @@ class Watermark:
         self.level = level
         self.waiters: list[tuple[int, int, Waiter]] = []  # heap of (target, turn, waiter)
 
-    def pass_by(self, found: list[Waiter]) -> None:
+    def release_reached(self, found: list[Waiter]) -> None:
         """Move the waiters whose target is reached, or that were cancelled, from the front of the heap to `found`."""
         waiters, level = self.waiters, self.level()
         while waiters and (waiters[0][0] <= level or waiters[0][2].over or waiters[0][2].task.cancelling):
@@ -77,7 +77,7 @@ class WaitQueue:
             del self._conditions[waiter.turn]
         if self._watermarks:
             for watermark in tuple(self._watermarks):
-                watermark.pass_by(woken)
+                watermark.release_reached(woken)
                 if not watermark.waiters:
                     del self._watermarks[watermark]
         if len(woken) > 1:

@@ -37,13 +37,13 @@ LOCK_TIMEOUT_REASON = Reason(ReasonCode.LOCK_TIMEOUT)
 class LockWorker:
     """The state of one worker. Faults can crash or pause it like a machine."""
 
-    def __init__(self, crew: LockWorkers, name: str) -> None:
+    def __init__(self, worker_group: LockWorkers, name: str) -> None:
         self.name = name
-        self.process = crew.counters.new_process()
+        self.process = worker_group.counters.new_process()
         self.turn = 0
         self.token = 0  # fencing token of the lock that it believes it holds; 0 if none
         self.owner = EventOwner(name)
-        self._group = crew
+        self._group = worker_group
         self.work: Operation | None = None  # the current job
         self.step: Operation | None = None  # the request in flight
         self.call = 0  # that request's call id
@@ -57,7 +57,7 @@ class LockWorker:
 
     def boot(self) -> None:
         self.owner = EventOwner(self.name)
-        self._group.begin_anew(self)
+        self._group.restart_worker(self)
 
     def pause(self) -> None:
         self._group.timeline.pause(self.owner)
@@ -81,7 +81,7 @@ class LockWorkers(ClientGroup):
         hold_us: int,
     ) -> None:
         super().__init__(cluster, group, arrivals, counters)
-        self.everybody: dict[str, LockWorker] = {}  # by name, in order of creation
+        self.by_name: dict[str, LockWorker] = {}  # by name, in order of creation
         self._name_prefix = cluster.address
         self._resource = cluster.geography.resource[0]
         self._source, self._behavior, self._recorder, self._hold_us = asker, habits, recorder, hold_us
@@ -91,7 +91,7 @@ class LockWorkers(ClientGroup):
     @property
     def holder(self) -> LockWorker | None:
         """The first worker that believes it holds a lock, or None."""
-        return next((worker for worker in self.everybody.values() if worker.token and worker.owner.alive), None)
+        return next((worker for worker in self.by_name.values() if worker.token and worker.owner.alive), None)
 
     def ask(self, arrival: Arrival) -> None:
         """Give an arriving job to the longest-idle worker."""
@@ -127,8 +127,8 @@ class LockWorkers(ClientGroup):
         if free is not None:
             self._idle.remove(free)
             return free
-        worker = LockWorker(self, f"{self._name_prefix}{self.group}-w{len(self.everybody) + 1}")
-        self.everybody[worker.name] = worker
+        worker = LockWorker(self, f"{self._name_prefix}{self.group}-w{len(self.by_name) + 1}")
+        self.by_name[worker.name] = worker
         return worker
 
     def _acquire(self, assignment: tuple[LockWorker, Operation]) -> None:
@@ -282,7 +282,7 @@ class LockWorkers(ClientGroup):
         if worker in self._idle:
             self._idle.remove(worker)
 
-    def begin_anew(self, worker: LockWorker) -> None:
+    def restart_worker(self, worker: LockWorker) -> None:
         """Make a restarted worker available, as a new process."""
         worker.process = self.counters.new_process()
         self._idle.append(worker)

@@ -119,7 +119,7 @@ class CrdtStates(KeyStates):
             self.summed(delta.key).append(identity)
         return (state is not previous or state is self.empty) and self.keep(delta.key, state)
 
-    def is_news(self, delta: Delta) -> bool:
+    def is_newer(self, delta: Delta) -> bool:
         state = self.get(delta.key)
         return not self.joins or self.shape.merge(state, delta.state) != state
 
@@ -194,12 +194,12 @@ class Crdt(GossipStrategy):
     paper = "Shapiro, Preguiça, Baquero & Zawirski 2011; Almeida, Shoker & Baquero 2018"
     promises = tr_lazy("strategies.crdt-promises")
     fails = tr_lazy("strategies.crdt-fails")
-    sin = FailureMode.WRONG
+    failure_mode = FailureMode.WRONG
     epoch_letter = "v"
     leaderless = True
     inspector_class = CrdtInspector
     verbs = (MoveKind.REPAIR, MoveKind.RECONCILE)
-    flights: ClassVar[Mapping[type, str]] = {GossipAck: "ack"}
+    message_styles: ClassVar[Mapping[type, str]] = {GossipAck: "ack"}
     probes: ClassVar[Mapping[str, str]] = {
         "concurrent-values-kept": tr_lazy("strategies.crdt-probe-many"),
         **GOSSIP_PROBES,
@@ -306,7 +306,7 @@ class Crdt(GossipStrategy):
         return (LWW,) if REGISTER.of(knobs) == "mv" and isinstance(sequential, Register | Feed) else ()
 
     @classmethod
-    def moot(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
+    def why_no_effect(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
         if verb != MoveKind.RECONCILE:
             return None
         key, way = args
@@ -318,7 +318,7 @@ class Crdt(GossipStrategy):
     def operate(cls, cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> str | None:
         if verb == MoveKind.REPAIR:
             return cls.repair(cluster, *args)
-        if reason := cls.moot(cluster, verb, args):
+        if reason := cls.why_no_effect(cluster, verb, args):
             return reason
         for name, node in cls.split(cluster, args[0]).items():
             state = node.states.get(name)

@@ -33,7 +33,7 @@ class Risk:
     """The risk of a knob value: a short sentence, and the failure mode that it can cause."""
 
     text: str
-    sin: FailureMode = FailureMode.NONE
+    failure_mode: FailureMode = FailureMode.NONE
 
 
 class TypedKnob[V](Protocol):

@@ -73,4 +73,4 @@ def with_lease_terms(node: Node, write: Write) -> Write:
     if write.f != ACQUIRE or not isinstance(node.sequential, Lock):
         return write
     lease = TTL.of(node.cluster.knobs), LOCK_DELAY.of(node.cluster.knobs)
-    return write._replace(value=LeaseTerms(write.value, node.now, *lease, *node.office))
+    return write._replace(value=LeaseTerms(write.value, node.now, *lease, *node.latest_leader_term))

@@ -79,7 +79,8 @@ class Strategy(Node):
     Without `asked` and `when_cut`, the screens predict no latency or CAP label. The other hooks have defaults.
 
     To refuse a request, a handler returns `Refused(why)` if the operation did not happen and never will, or
-    `Unsure(why)` if it may have. To refuse a move or a fault, `moot`, `operate` and `stale_plan` return `why` itself.
+    `Unsure(why)` if it may have. To refuse a move or a fault, `why_no_effect`, `operate` and `stale_plan` return `why`
+    itself.
 
     Where a `capgame.i18n.ReasonCode` fits, make `why` a `Reason`, as in
     `Refused(Reason(ReasonCode.NOT_LEADER, node=self.name))`. The game translates it, and uses the code to choose
@@ -93,7 +94,7 @@ class Strategy(Node):
     paper: ClassVar[str] = ""  # the citation of the protocol
     promises: ClassVar[str] = ""  # its guarantee, in words for the player
     fails: ClassVar[str] = ""  # how it fails, in words for the player
-    sin: ClassVar[FailureMode] = FailureMode.UNANSWERED  # its typical failure mode
+    failure_mode: ClassVar[FailureMode] = FailureMode.UNANSWERED  # its typical failure mode
     epoch_letter: ClassVar[str] = "e"  # shown before the epoch number: "t" (term), "e" (epoch) or "v" (version)
     in_line: ClassVar[bool] = False  # replicas form a chain, whose order a level can set in `cluster.chain`
     leaderless: ClassVar[bool] = False  # any node can coordinate a request
@@ -102,7 +103,7 @@ class Strategy(Node):
     by_majority: ClassVar[bool] = False  # a node that cannot reach a majority serves nothing
     grants_leases: ClassVar[bool] = False  # its locks have the built-in leases, so its grants can be checked
     witnesses: ClassVar[bool] = False  # it can use nodes that vote but store no data
-    seat: ClassVar[type[Node]] = MonitorNode  # the node class for a monitor site's machine
+    monitor_node_class: ClassVar[type[Node]] = MonitorNode  # the node class for a monitor site's machine
     # The moves, faults and disk fates that void its consistency claim (see `voids`). "retry" means a resent update.
     void: ClassVar[tuple[str, ...]] = ("clock", "force", "lose-sync", "replace", "stale-plan", "wipe")
     rejoins: ClassVar[bool] = False  # its claim survives wiping a minority of disks
@@ -116,7 +117,7 @@ class Strategy(Node):
     scenarios: ClassVar[tuple[FuzzScenario, ...]] = ()  # for probes that random trials rarely reach
     verbs: ClassVar[tuple[str, ...]] = ()  # protocol-specific moves, in addition to the general ones
     lax_reads: ClassVar[tuple[str, ...]] = ()  # values of the `reads` knob that the move `reads NODE strong` overrides
-    flights: ClassVar[Mapping[type, str]] = {}  # message type -> how it is drawn: "vote", "hint" or "ack"
+    message_styles: ClassVar[Mapping[type, str]] = {}  # message type -> how it is drawn: "vote", "hint" or "ack"
     resync_work: ClassVar[tuple[type, ...]] = ()  # messages whose load is shown as resync rather than replication
     inspector_class: ClassVar[type[ReplicaInspector]] = ReplicaInspector  # computes further figures for the screens
 
@@ -179,7 +180,7 @@ class Strategy(Node):
         )
 
     @classmethod
-    def staff(cls, machine: Machine, cluster: Cluster, boot: int) -> Node:
+    def create_node(cls, machine: Machine, cluster: Cluster, boot: int) -> Node:
         """Create the node for a machine. Override this to run another class on some machines, such as witnesses."""
         return cls(machine, cluster, boot)
 
@@ -194,7 +195,7 @@ class Strategy(Node):
         return ()
 
     @classmethod
-    def moot(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
+    def why_no_effect(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
         """Return why one of the `verbs` moves would have no effect now, or None if it might have one.
 
         It is called before the move is paid for, and must not change anything.
@@ -365,7 +366,7 @@ class Strategy(Node):
         return False
 
     @classmethod
-    def good_day(cls, geography: Geography, knobs: Mapping[str, Any], group: str, f: str) -> BaselineLatency:
+    def baseline_latency(cls, geography: Geography, knobs: Mapping[str, Any], group: str, f: str) -> BaselineLatency:
         """Return the mean fault-free latency of `f` ("read" or "write") for a client group."""
         region = geography.groups[group]
         serving_region = geography.nodes[home_replicas(geography, region)[0]] if geography.client_failover else region

@@ -45,11 +45,11 @@ class Membership(NamedTuple):
         return (self.old, self.voters) if self.old else (self.voters,)
 
     @property
-    def everyone(self) -> tuple[str, ...]:
+    def all_voters(self) -> tuple[str, ...]:
         """Return the old and the new voters, without duplicates."""
         return tuple(dict.fromkeys((*self.old, *self.voters)))
 
-    def towards(self, voters: tuple[str, ...]) -> Membership:
+    def joint_with(self, voters: tuple[str, ...]) -> Membership:
         """Return the joint membership for a change to `voters`."""
         assert not self.old, "one change at a time"
         return Membership(voters, self.voters, self.origin)

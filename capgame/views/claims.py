@@ -184,7 +184,7 @@ class NoLeader(Claim):
 
 @dataclass(frozen=True, slots=True)
 class LeaderChanges(Claim):
-    """Exactly `count` of the cluster's `reigns`, not counting its first, began in (`since`, `until`]."""
+    """Exactly `count` of the cluster's `leaderships`, not counting its first, began in (`since`, `until`]."""
 
     product: str
     since: int

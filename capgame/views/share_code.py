@@ -120,11 +120,11 @@ def attack_facts(run: ScoredRun) -> tuple[tuple[str, str], ...]:
     """Return an attack's facts. The faults come last, so that they can be hidden from a defender."""
     from capgame.game.puzzles.defence import describe_attack  # imported late to keep start-up fast
 
-    assert run.level.chair is not None, "an attack has the chair of its puzzle"
+    assert run.level.puzzle_spec is not None, "an attack keeps its puzzle's `chair` key"
     what, outcome = describe_attack(run)
     return (
         (tr("puzzles.fact-what"), what),
-        (tr("puzzles.fact-claim"), tr_prose(run.level.chair.claim)),
+        (tr("puzzles.fact-claim"), tr_prose(run.level.puzzle_spec.claim)),
         (tr("puzzles.fact-alone"), outcome),
         (
             tr("puzzles.fact-faults"),

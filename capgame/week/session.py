@@ -81,7 +81,7 @@ class WeekSession(Session):
     @property
     def primary(self) -> str:
         """The primary of the newest epoch. A deposed one that reboots briefly believes that it still leads."""
-        leaderships = self.orders.cluster.reigns
+        leaderships = self.orders.cluster.leaderships
         return (
             max(leaderships, key=lambda leadership: leadership.epoch).node
             if leaderships
@@ -111,7 +111,7 @@ class WeekSession(Session):
         if self.edition.internet_loss_ppm and lossy != self._is_lossy:
             us, eu = self.level.cluster.regions
             links = [(f"c:{region.name}", name) for region, other in ((us, eu), (eu, us)) for name in other.nodes]
-            (network.disturb if lossy else network.calm)([*links, *(link[::-1] for link in links)], loss)
+            (network.impair if lossy else network.calm)([*links, *(link[::-1] for link in links)], loss)
             self._is_lossy = lossy
 
     def _fault_end_event(self, active: ActiveFault, *, still_cut: bool) -> Event:

@@ -40,7 +40,7 @@ class Forgets(Majority):
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         machine.disk.crash("wipe")
         if boot > 1:
-            machine.disk.lay_down(WIPE_VECTOR_KEY, EMPTY_VECTOR)
+            machine.disk.preload(WIPE_VECTOR_KEY, EMPTY_VECTOR)
         super().__init__(machine, cluster, boot)
 
 
@@ -49,7 +49,7 @@ class AsksNobody(Majority):
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         if WIPE_VECTOR_KEY not in machine.disk:
-            machine.disk.lay_down(WIPE_VECTOR_KEY, EMPTY_VECTOR)
+            machine.disk.preload(WIPE_VECTOR_KEY, EMPTY_VECTOR)
         super().__init__(machine, cluster, boot)
 
 

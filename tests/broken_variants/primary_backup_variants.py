@@ -40,7 +40,7 @@ class WithoutFence(PrimaryBackup):
     """Promotes a new primary while the old one and its backups keep running."""
 
     controller = UnfencedController
-    seat: ClassVar[type[Node]] = UnfencedSite
+    monitor_node_class: ClassVar[type[Node]] = UnfencedSite
 
 
 class LaggardController(FailoverController):
@@ -59,7 +59,7 @@ class StalePromote(PrimaryBackup):
     """Makes a lagging replica the primary."""
 
     controller = LaggardController
-    seat: ClassVar[type[Node]] = LaggardSite
+    monitor_node_class: ClassVar[type[Node]] = LaggardSite
 
 
 class ConfirmsUnsynced(PrimaryBackup):
@@ -93,7 +93,7 @@ class FickleWitness(PrimaryBackup):
     """Uses a `DoubleVotingWitness`."""
 
     @classmethod
-    def staff(cls, machine: Machine, cluster: Cluster, boot: int) -> Node:
+    def create_node(cls, machine: Machine, cluster: Cluster, boot: int) -> Node:
         node_class = DoubleVotingWitness if machine.name in cluster.geography.witnesses else cls
         return node_class(machine, cluster, boot)
 

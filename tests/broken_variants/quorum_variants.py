@@ -29,14 +29,14 @@ class DropsHints(Quorum):
 
     def __init__(self, *args: Any) -> None:
         super().__init__(*args)
-        handoff, send_home = self.handoff, self.handoff.go_round
+        handoff, send_home = self.handoff, self.handoff.run_round
 
         def send_home_and_forget() -> None:
             send_home()
             for number in list(handoff.under_way):
                 handoff.delivered(number)
 
-        handoff.go_round = send_home_and_forget
+        handoff.run_round = send_home_and_forget
 
 
 class RepairsWithOlderValue(Quorum):

@@ -128,7 +128,7 @@ class InstallsOlder(Raft):
         server, saved = self.server, ask.saved
         if ask.term < server.term:
             return
-        server.hear_leader(source, ask.term)
+        server.follow_leader(source, ask.term)
         self.log.entries.restart(saved.last, saved.term)
         self.log.install(saved)
         server.send_append_reply(source, AppendEntriesReply(server.term, True, saved.last, saved.term, ask.sent))
@@ -139,9 +139,9 @@ class TrustsTheWiped(Raft):
 
     def __init__(self, *args: Any) -> None:
         super().__init__(*args)
-        self.server.remembers = True
+        self.server.is_intact = True
         if not self.log.membership.voters:
-            self.log.enrol(0, Membership(self.cluster.members))
+            self.log.rebuild_membership(0, Membership(self.cluster.members))
 
 
 class AbruptLeader(Leader):

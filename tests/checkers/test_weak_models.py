@@ -16,7 +16,7 @@ def kinds(workload, model, steps):
     history = Recording(key="k0")
     for process, f, value in steps:
         history.did(f, value, process=process)
-    referee = WORKLOADS[workload](WorkloadConfig({"accounts": 1, "opening": 10, "sums": (1, 1)})).referee(model)
+    referee = WORKLOADS[workload](WorkloadConfig({"accounts": 1, "opening": 10, "sums": (1, 1)})).online_checker(model)
     return [anomaly.kind for anomaly in replay_anomalies(referee, history.recorded().operations, unlimited_budget())]
 
 

@@ -113,8 +113,8 @@ def run_commands(text):
 
 def played(kind="custom"):
     if kind == "attack":
-        puzzle = next(level for level in load_puzzles(()).levels if level.chair.script)
-        level = build_defence_level(puzzle, puzzle.chair.script)
+        puzzle = next(level for level in load_puzzles(()).levels if level.puzzle_spec.script)
+        level = build_defence_level(puzzle, puzzle.puzzle_spec.script)
     else:
         level = load_text(LEVEL, "code (embedded level)") if kind == "custom" else find_level(kind)
     run = RunChoices("", "").run(level, until_us=None if kind == "attack" else 5_000_000)

@@ -62,7 +62,7 @@ def test_baseline_latency_matches_the_median_of_a_run(name: str) -> None:
             for op in run.session.judge.history.operations
             if (op.group, op.f, op.completion) == (group, f, Completion.OK) and op.ended is not None
         ]
-        predicted_us = run.config.strategy.good_day(cluster.geography, run.config.knobs, group, f).total_us
+        predicted_us = run.config.strategy.baseline_latency(cluster.geography, run.config.knobs, group, f).total_us
         assert len(taken) > 20
         assert predicted_us == pytest.approx(median(taken), rel=0.1, abs=2 * MS), (group, f)
 

@@ -71,7 +71,7 @@ def test_clock_jump_does_not_end_a_lease() -> None:
         watched[: watched.index("  - {at: 20s")].rstrip().replace("duration: 90s", "duration: 36s") + NIGHT
     )
     run = run_level(level, strategy="bank=pb")
-    first, second = run.session.services[1].cluster.reigns
+    first, second = run.session.services[1].cluster.leaderships
     assert first.node == "c3" != second.node
     assert 20_000_000 <= second.at <= 35_000_000  # ten seconds after its last renewal, and not at once
     assert "diverged-write" not in run.result.products[1].counts

@@ -126,7 +126,7 @@ def test_operations_pending_at_the_end_count_as_missed() -> None:
 
 
 def fallen(board, now, group="eu"):
-    return board.group_window(group, now).fallen
+    return board.group_window(group, now).is_outage
 
 
 def test_group_is_marked_fallen_until_it_recovers() -> None:

@@ -131,4 +131,4 @@ def test_monitor_fails_over_every_product() -> None:
     run_headless(session.timeline, main)
     for service in session.services:
         assert service.cluster.reached["failover-by-monitor"] == 1
-        assert service.cluster.reigns[-1].node == "n2"
+        assert service.cluster.leaderships[-1].node == "n2"

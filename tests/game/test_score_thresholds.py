@@ -69,15 +69,15 @@ def test_a_window_counts_each_status_once_and_starts_at_zero() -> None:
 def test_a_group_is_neglected_when_more_than_a_fifth_is_not_served(
     status: ResponseStatus, served: int, neglected: bool
 ) -> None:
-    assert window_of(*[IN_TIME] * served, status, status).neglected is neglected
+    assert window_of(*[IN_TIME] * served, status, status).is_degraded is neglected
 
 
 def test_shed_requests_do_not_count_towards_an_outage() -> None:
     window = window_of(IN_TIME, IN_TIME, REFUSED, REFUSED)
     window.count(WindowEntry(REFUSED, why=SHED_REASON))
-    assert not window.fallen
+    assert not window.is_outage
     window.count(WindowEntry(REFUSED))
-    assert window.fallen
+    assert window.is_outage
 
 
 def test_silence_flips_only_when_one_kind_of_failure_is_more_than_twice_the_other() -> None:

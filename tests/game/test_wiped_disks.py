@@ -46,7 +46,7 @@ def wipe(nodes, at=4):
 
 
 def primaries(run):
-    return [reign.node for reign in run.session.cluster.reigns]
+    return [reign.node for reign in run.session.cluster.leaderships]
 
 
 @pytest.mark.slow

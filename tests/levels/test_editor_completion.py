@@ -39,11 +39,11 @@ def test_first_completion_fits_the_cursor_context(before: str, first: str | None
 
 
 def test_help_describes_the_key_while_the_cursor_is_in_its_value() -> None:
-    assert QuotableText(help_at(cursor_context(f"{FAULT}for: 2"), LEVEL).says).startswith(
+    assert QuotableText(help_at(cursor_context(f"{FAULT}for: 2"), LEVEL).description).startswith(
         "for: " + quote("reference.how-long-it-holds")
     )
     assert quote("reference.how-often-its-customers") in QuotableText(
-        help_at(cursor_context("cluster:\n  regions:\n    us: {clients: 2"), None).says
+        help_at(cursor_context("cluster:\n  regions:\n    us: {clients: 2"), None).description
     )
 
 

@@ -23,18 +23,18 @@ def opened(folder: Path, text: str = "id: night\n") -> OpenFile:
 def test_external_change_is_reported_once_the_file_is_stable(tmp_path: Path) -> None:
     """Editors may write in two steps, or rename another file over it."""
     file = opened(tmp_path)
-    assert file.look() is None
+    assert file.poll() is None
     file.path.write_text("id: ni")
-    assert file.look() is None
+    assert file.poll() is None
     file.path.write_bytes(b"id: night\n# theirs\n")
-    assert file.look() is None
-    assert file.look() == b"id: night\n# theirs\n"
-    assert file.look() is None
+    assert file.poll() is None
+    assert file.poll() == b"id: night\n# theirs\n"
+    assert file.poll() is None
     (tmp_path / "new").write_bytes(b"id: other\n")
     file.path.unlink()
-    assert file.look() is None
+    assert file.poll() is None
     (tmp_path / "new").rename(file.path)
-    assert [file.look(), file.look()] == [None, b"id: other\n"]
+    assert [file.poll(), file.poll()] == [None, b"id: other\n"]
 
 
 def test_saving_over_an_external_change_keeps_a_backup(tmp_path: Path) -> None:

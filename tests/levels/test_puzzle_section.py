@@ -50,8 +50,10 @@ def complaint(was: str, now: str) -> str:
 
 
 def filled(level: Level, word: str) -> list[str]:
-    assert level.chair is not None
-    return [fault.target for fault in expand_placeholders(dict(level.chair.words)[word].fault, build_topology(level))]
+    assert level.puzzle_spec is not None
+    return [
+        fault.target for fault in expand_placeholders(dict(level.puzzle_spec.words)[word].fault, build_topology(level))
+    ]
 
 
 @pytest.mark.slow
@@ -65,7 +67,7 @@ def test_placeholders_expand_to_each_distinct_fault_once() -> None:
 
 def test_script_price_is_the_sum_of_its_fault_prices() -> None:
     """A shorter fault costs the same. A fault that the puzzle doesn't allow has no price."""
-    chair = (level := load_text(TEXT + CHAIR)).chair
+    chair = (level := load_text(TEXT + CHAIR)).puzzle_spec
     assert chair is not None
     asleep = dict(chair.obvious)["asleep"]
     assert script_price(asleep, chair.words, build_topology(level)) == 1

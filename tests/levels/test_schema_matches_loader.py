@@ -271,7 +271,7 @@ def test_schema_and_loader_agree_on_every_value() -> None:
 @pytest.mark.slow
 def test_schema_and_loader_agree_on_workloads(kind: str) -> None:
     workload, asked = WORKLOADS[kind], next(iter(WORKLOADS[kind].operations))
-    common = [row for row in COMMON_PARAMETERS if row is HOT_PARAMETER or row.name in workload.habits]
+    common = [row for row in COMMON_PARAMETERS if row is HOT_PARAMETER or row.name in workload.client_settings]
     rows = {f"workload.{row.name}": TAKEN[row.takes] for row in (*workload.parameters, *common)}
     whole = {key: value for key, value in FIRST.items() if key != "workload"}
     own = {"workload.kind": kind, f"workload.{asked}": "100%"}

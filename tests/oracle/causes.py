@@ -74,7 +74,7 @@ def promoted_nobody(item, night):
 
 
 def failed_over(change, item, night):
-    reigns = Truth(night.run.judged).service(item.product).cluster.reigns
+    reigns = Truth(night.run.judged).service(item.product).cluster.leaderships
     if (change.at_us, change.node) not in [(reign.at, reign.node) for reign in reigns]:
         yield "it did not begin to lead then"
     if change.previous not in [reign.node for reign in reigns if reign.at <= change.at_us]:

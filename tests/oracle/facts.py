@@ -148,7 +148,7 @@ def leader(claim, truth):
 
 
 def took_over(claim, truth):
-    reigns = [(reign.node, reign.epoch, reign.at) for reign in truth.service(claim.product).cluster.reigns]
+    reigns = [(reign.node, reign.epoch, reign.at) for reign in truth.service(claim.product).cluster.leaderships]
     if (claim.node, claim.epoch, claim.at) not in reigns:
         yield f"the reigns are {reigns}"
 
@@ -158,7 +158,7 @@ def no_leader(claim, truth):
 
 
 def leader_changes(claim, truth):
-    reigns = truth.service(claim.product).cluster.reigns[1:]
+    reigns = truth.service(claim.product).cluster.leaderships[1:]
     yield from differs("the count", claim.count, sum(claim.since < reign.at <= claim.until for reign in reigns))
 
 

@@ -131,7 +131,7 @@ def _moment(service):
         "truth": tally.truth.spent > tally.truth.size,
         "contract": not all(tally.contracts.values()),
     }
-    workers = (worker for crew in service.worker_groups for worker in crew.everybody.values())
+    workers = (worker for crew in service.worker_groups for worker in crew.by_name.values())
     return Moment(
         machines={name: _machine_state(machine) for name, machine in cluster.machines.items()},
         workers={worker.name: (worker.owner.alive, worker.owner.paused) for worker in workers},

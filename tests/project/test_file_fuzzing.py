@@ -92,7 +92,7 @@ def open_save(data: bytes) -> Progress:
         for ask in (progress.best, progress.best_run, progress.fewest, progress.tries):
             ask(level)
     assert progress.played >= progress.won_any
-    assert all(isinstance(name, str) for name in (*progress.opened, *progress.deeds))
+    assert all(isinstance(name, str) for name in (*progress.opened, *progress.achievements))
     return progress
 
 

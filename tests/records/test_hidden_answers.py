@@ -158,8 +158,8 @@ def test_an_attack_on_somebodys_own_puzzle_is_shared_without_its_comments():
 def test_a_puzzle_is_shared_without_its_scripts_and_can_still_be_scored():
     puzzle = load_text(find_level("confirmed").source.replace("id: confirmed", "id: mine"))
     received = load_text(without_answers(puzzle).source)
-    assert puzzle.chair.script
-    assert received.chair == replace(puzzle.chair, script=(), obvious=(), remedy="")
+    assert puzzle.puzzle_spec.script
+    assert received.puzzle_spec == replace(puzzle.puzzle_spec, script=(), obvious=(), remedy="")
     check_scored(received)
 
 

@@ -260,7 +260,7 @@ def test_released_save_opens_with_all_its_progress(tmp_path: Path, commit: str, 
     after_a_win = {later for earlier, later in pairs if levels.get(earlier, {}).get("stars")}
     opened = set(json.loads(text).get("opened", before_acts)) | began_an_act | after_a_win
     assert progress.opened == opened | open_on_line({"levels": levels, "opened": opened})
-    assert set(progress.deeds) == set(json.loads(text).get("deeds", {}))
+    assert set(progress.achievements) == set(json.loads(text).get("deeds", {}))
     for level, entry in levels.items():
         assert progress.best(level) == LevelStats(*(entry[name] for name in COUNTER_KEYS))
         best = progress.best_run(level)
@@ -327,7 +327,7 @@ def test_malformed_optional_keys_are_ignored(tmp_path: Path) -> None:
         assert (progress.warning, progress.won_any, progress.fewest("first-cut")) == ("", True, None)
         progress.record(ending())
         progress.earn(["one"], ending())
-        assert (len(progress.tries("first-cut")), progress.deeds) == (1, {"one": "first-cut"})
+        assert (len(progress.tries("first-cut")), progress.achievements) == (1, {"one": "first-cut"})
         assert isinstance(progress.opened, frozenset)
 
 

@@ -70,4 +70,4 @@ def _ask(progress: Progress) -> None:
         progress.fewest(level), progress.tries(level), progress.chosen("theme")
     assert progress.played >= 0
     assert isinstance(progress.opened, frozenset)
-    assert isinstance(progress.deeds, dict)
+    assert isinstance(progress.achievements, dict)

@@ -177,7 +177,7 @@ def test_import_merges_achievements_and_puzzle_stars_but_not_the_keymap(tmp_path
     here.take_in(json.loads((tmp_path / "there" / SAVE_FILE_NAME).read_text(encoding="utf-8")))
     joined = Progress(tmp_path / "here")
     assert puzzle_progress.puzzle_stars(joined) == {"a": 3, "b": 2, "c": 3}
-    assert set(joined.deeds) == {"one", "other"}
+    assert set(joined.achievements) == {"one", "other"}
     assert joined.chosen("settings") == {"keys": {"r": "x"}}
 
 

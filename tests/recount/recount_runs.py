@@ -92,7 +92,7 @@ def compare(service, wiped=(), *, has_reports=True):
         if any_order and judge.model != "sequential":
             bounds["lost"] = any_order
     diverged = bounds.pop("diverged", (0, 0))
-    if len({reign.node for reign in service.cluster.reigns}) != 1:  # copies of one leader's log can only lag
+    if len({reign.node for reign in service.cluster.leaderships}) != 1:  # copies of one leader's log can only lag
         bounds.add("lost", *diverged)
     hidden = bounds.pop("hidden in a sum", (0, 0))[1]
     if hidden and has_reports:
@@ -108,7 +108,7 @@ def compare(service, wiped=(), *, has_reports=True):
     operations = judge.history.operations
     removed = {op.value for op in operations if op.f in ("remove", "cancel") and op.completion != "fail"}
     acknowledged = [op for op in operations if op.f not in READS and op.completion == "ok"]
-    unseen = [op for op in acknowledged if op.node not in read or _may_be_discarded(op, service.cluster.reigns)]
+    unseen = [op for op in acknowledged if op.node not in read or _may_be_discarded(op, service.cluster.leaderships)]
     bounds.add("lost", 0, sum(bool(any_order) or op.value in removed for op in unseen))
     rules = service.level.score
     if dict(rules.prices).keys() & {"no-seat", "oversold"} == {"no-seat"} and "no-oversell" not in rules.contracts:

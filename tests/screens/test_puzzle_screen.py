@@ -304,7 +304,7 @@ async def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
 
     async def put(player, fault):
         screen, wanted = player.app.screen, replace(fault, at=0)
-        for key, (_, word) in enumerate(level.chair.words, start=1):
+        for key, (_, word) in enumerate(level.puzzle_spec.words, start=1):
             if wanted not in expand_placeholders(word.fault, build_topology(level)):
                 continue
             await player.press(str(key))
@@ -319,7 +319,7 @@ async def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
     async with playing(tmp_path, won=True) as player:
         player.app.post_message(OpenLevel(level))
         await player.until(lambda: quote("puzzles.quiet") in player.text)
-        for fault in level.chair.script:
+        for fault in level.puzzle_spec.script:
             await put(player, fault)
-        await player.do(*["declare_unbreakable"] * 2 * bool(level.chair.holds))
+        await player.do(*["declare_unbreakable"] * 2 * bool(level.puzzle_spec.holds))
         await player.until(lambda: puzzle_stars(player.app.progress) == {level.id: 3})

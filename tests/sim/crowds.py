@@ -102,7 +102,7 @@ class Crowd:
         }
         if hold_us is None:
             for group in self.groups.values():
-                group.elsewhere = tuple(other for other in self.groups.values() if other is not group)
+                group.other_groups = tuple(other for other in self.groups.values() if other is not group)
 
     def _make(self, kind: type[Strategy]) -> Callable[[Machine, Cluster, int], Node]:
         return lambda machine, cluster, boot: kind(machine, cluster, boot)

@@ -65,7 +65,7 @@ def test_clock_correction_undoes_a_jump_but_not_a_skew() -> None:
     time.clock.skew_us = 200_000
     time.clock.drift(100_000)
     time.now = 2_000_000
-    time.clock.set_right()
+    time.clock.reset_wall_clock()
     assert (time.clock.wall, time.clock.corrections) == (2_200_000, 1)
     time.clock.skew_us = 0
     time.now = 3_000_000

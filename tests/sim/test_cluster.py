@@ -21,8 +21,8 @@ from tests.support.harness import MS, Lab, S
 def test_a_takeover_is_a_newer_epoch_or_another_node_in_the_same_one(node: str, epoch: int, takes_over: bool) -> None:
     cluster = Lab("majority").cluster
     for leadership in (Leadership(0, "n1", 1), Leadership(1, "n2", 5), Leadership(2, node, epoch)):
-        cluster.note_reign(leadership)
-    assert (len(cluster.reigns), len(cluster.takeovers)) == (3, 2 + takes_over)
+        cluster.record_leadership(leadership)
+    assert (len(cluster.leaderships), len(cluster.takeovers)) == (3, 2 + takes_over)
 
 
 def test_each_link_takes_half_a_round_trip_and_an_unplaced_site_is_as_far_as_the_farthest_region() -> None:
@@ -65,8 +65,8 @@ def test_a_sites_suspicions_are_ignored_in_its_first_report_after_a_gap(gap_us: 
     lab.cut("m:us", "m:eu")
     lab.advance(100 * MS)
     monitor, report = console_monitor(lab.cluster), MonitorReport(("n1",), True, 0)
-    monitor.hear_report("m:eu", report)
+    monitor.record_report("m:eu", report)
     lab.advance(gap_us)
-    assert ("m:eu" in monitor.opinions) is believed
-    monitor.hear_report("m:eu", report)
+    assert ("m:eu" in monitor.current_reports) is believed
+    monitor.record_report("m:eu", report)
     assert monitor.missing("n1") is monitor.headless is believed

@@ -123,7 +123,7 @@ def test_lying_disk_completes_syncs_without_persisting_them() -> None:
 def test_initial_disk_contents_survive_any_crash_but_a_wipe() -> None:
     """They need no sync, but overwriting them does."""
     disk = Disk(Machine(), SYNC_US)
-    disk.lay_down("voter", True)
+    disk.preload("voter", True)
     disk["voter"] = False
     disk.crash("lose")
     assert disk["voter"] is True

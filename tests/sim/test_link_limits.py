@@ -21,7 +21,7 @@ def arrivals(draw: float, impairment: LinkImpairment, messages: int = 1) -> list
     timeline.streams.draw = lambda _: lambda: draw
     link = Link(timeline, "n1", "n2", 10 * MS, 100_000)
     link.endpoint = SimpleNamespace(arrive=lambda _: arrived_at.append(timeline.now))
-    link.disturb(impairment)
+    link.impair(impairment)
     for _ in range(messages):
         link.carry(0, (), "")
     run_stepped(timeline.advance(9 * S))

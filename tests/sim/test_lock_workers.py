@@ -40,7 +40,7 @@ def steps(operations: list[Operation], f: str) -> list[Operation]:
 
 
 def worker(crowd: Crowd, name: str = "us-w1") -> LockWorker:
-    found: LockWorker = crowd.groups["us"].everybody[name]
+    found: LockWorker = crowd.groups["us"].by_name[name]
     return found
 
 
@@ -59,7 +59,7 @@ def test_job_consists_of_acquire_work_and_release() -> None:
 def test_idle_worker_takes_the_next_job() -> None:
     crowd = crew(free, S, S + 1, 2 * S, 3 * S, 4 * S)
     works = steps(crowd.play(), "work")
-    assert list(crowd.groups["us"].everybody) == ["us-w1", "us-w2"]
+    assert list(crowd.groups["us"].by_name) == ["us-w1", "us-w2"]
     assert [op.process for op in works] == [1, 2, 1, 2, 1]
 
 
@@ -84,7 +84,7 @@ def test_new_job_starts_once_although_the_abandoned_job_had_a_retry_pending() ->
     for after in range(1 * MS, 100 * MS, 9 * MS):
         crowd = crew(held, S, 5 * S + after)
         operations = crowd.play()
-        assert len(crowd.groups["us"].everybody) <= 2
+        assert len(crowd.groups["us"].by_name) <= 2
         second = [op for op in operations if op.part_of == steps(operations, "work")[1].id]
         assert [op.f for op in second] == ["acquire", "job", "release"]
         assert all(op.completion is not None for op in operations)
@@ -145,7 +145,7 @@ def test_crashed_worker_loses_its_job_and_returns_as_a_new_process() -> None:
     operations = crowd.play()
     first, second = steps(operations, "work")
     assert (first.completion, first.ended, second.completion) == (UNKNOWN, 5 * S, DONE)
-    assert len(crowd.groups["us"].everybody) == 1
+    assert len(crowd.groups["us"].by_name) == 1
     assert first.process != second.process
     assert [op.part_of for op in steps(operations, "job")] == [second.id]
 
@@ -174,7 +174,7 @@ def test_shed_job_is_refused_and_frees_its_worker() -> None:
     crowd.later(2500 * MS, lambda: setattr(crowd.groups["us"], "shed_ppm", 0))
     works = steps(crowd.play(), "work")
     assert [(op.completion, op.why) for op in works] == [(NOT, "shed by the operator")] * 2 + [(DONE, "")]
-    assert len(crowd.groups["us"].everybody) == 1
+    assert len(crowd.groups["us"].by_name) == 1
     assert crowd.groups["us"].open == 0
 
 
@@ -216,7 +216,7 @@ def storm(seed: int, kernel: str) -> Crowd:
     crowd = crew(behave, *range(S, 12 * S, 200 * MS), kernel=kernel)
 
     def strike(act: str, place: int) -> None:
-        everybody = list(crowd.groups["us"].everybody.values())
+        everybody = list(crowd.groups["us"].by_name.values())
         one = everybody[place % len(everybody)]
         if act != "boot" or not one.owner.alive:
             getattr(one, act)()

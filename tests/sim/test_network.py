@@ -83,14 +83,14 @@ def test_link_delays_add_and_loss_rates_compound() -> None:
     """Two faults of 50% loss deliver a quarter. Ending one leaves the other's effect."""
     line, network, receiver = make_network()
     half = {"loss_ppm": 500_000, "delay_us": 5 * MS}
-    network.disturb([("n1", "n2")], half)
-    network.disturb([("n1", "n2")], half)
+    network.impair([("n1", "n2")], half)
+    network.impair([("n1", "n2")], half)
     link = network.links["n1", "n2"]
     assert (link.trouble.loss_ppm, link.trouble.delay_us) == (750_000, 10 * MS)
     network.calm([("n1", "n2")], half)
     assert (link.trouble.loss_ppm, link.trouble.delay_us) == (500_000, 5 * MS)
     network.calm([("n1", "n2")], half)
-    assert not link.troubled
+    assert not link.is_impaired
     del line, receiver
 
 
@@ -99,17 +99,17 @@ def test_ending_a_link_fault_leaves_exactly_the_effect_of_the_others() -> None:
     ways = [{"loss_ppm": 333_333, "delay_us": 7}, {"loss_ppm": 77_777, "bandwidth_milli": 9}, {"loss_ppm": 123_457}]
     (_, all_but_one, _), (_, others, _) = make_network(), make_network()
     for way in ways:
-        all_but_one.disturb([("n1", "n2")], way)
+        all_but_one.impair([("n1", "n2")], way)
     all_but_one.calm([("n1", "n2")], ways[1])
     for way in (ways[0], ways[2]):
-        others.disturb([("n1", "n2")], way)
+        others.impair([("n1", "n2")], way)
     links = [network.links["n1", "n2"] for network in (all_but_one, others)]
-    assert len({(link.trouble, link.troubled) for link in links}) == 1
+    assert len({(link.trouble, link.is_impaired) for link in links}) == 1
 
 
 def test_loss_duplication_and_reordering_match_their_configured_rates() -> None:
     line, network, receiver = make_network()
-    network.disturb([("n1", "n2")], {"loss_ppm": 200_000, "duplicate_ppm": 300_000, "reorder_ppm": 400_000})
+    network.impair([("n1", "n2")], {"loss_ppm": 200_000, "duplicate_ppm": 300_000, "reorder_ppm": 400_000})
     for number in range(4_000):
         send(line, network, number * MS, number)
     drive(line, 10 * S)
@@ -126,7 +126,7 @@ def test_fault_on_one_link_does_not_change_timing_on_another() -> None:
         other = Receiver(line)
         network.attach("n3", other)
         if trouble:
-            network.disturb([("n1", "n2")], {"loss_ppm": 500_000, "reorder_ppm": 500_000})
+            network.impair([("n1", "n2")], {"loss_ppm": 500_000, "reorder_ppm": 500_000})
         for number in range(100):
             send(line, network, number * MS, number)
             send(line, network, number * MS, number, to="n3")
@@ -139,7 +139,7 @@ def test_fault_on_one_link_does_not_change_timing_on_another() -> None:
 def test_limited_bandwidth_queues_messages_and_drops_the_overflow() -> None:
     """At 10 a second, each message waits 100 ms longer than the last. One that would wait over 500 ms is dropped."""
     line, network, receiver = make_network()
-    network.disturb([("n1", "n2")], {"bandwidth_milli": 10_000})
+    network.impair([("n1", "n2")], {"bandwidth_milli": 10_000})
     for number in range(8):
         send(line, network, MS, number)
     send(line, network, 900 * MS, "later")
@@ -152,8 +152,8 @@ def test_limited_bandwidth_queues_messages_and_drops_the_overflow() -> None:
 def test_lowest_of_two_bandwidth_limits_applies() -> None:
     line, network, receiver = make_network()
     wide, narrow = {"bandwidth_milli": 10_000}, {"bandwidth_milli": 5_000}
-    network.disturb([("n1", "n2")], wide)
-    network.disturb([("n1", "n2")], narrow)
+    network.impair([("n1", "n2")], wide)
+    network.impair([("n1", "n2")], narrow)
     for number in range(2):
         send(line, network, MS, number)
     line.at(S, RANK_FAULT, line.world, lambda _: network.calm([("n1", "n2")], narrow), None)

@@ -77,7 +77,7 @@ def test_a_duplicated_reply_counts_once(kernel: type[Timeline]) -> None:
     line = timeline(kernel)
     made = cluster(line, EchoNode, nodes=5)
     links = list(made.network.links)
-    made.network.disturb(links, {"duplicate_ppm": 1_000_000})
+    made.network.impair(links, {"duplicate_ppm": 1_000_000})
     made.network.cut([("n1", "n4"), ("n1", "n5")])
     later(line, 10 * MS, lambda: node(made, "n1").spawn(node(made, "n1").ask_quorum, Ask(7), 4, 200 * MS))
     drive(line, S)

@@ -29,6 +29,6 @@ def test_link_impairment_depends_only_on_the_active_faults() -> None:
             link.calm(over)
         else:
             held.append(dice.choice(KINDS))
-            link.disturb(held[-1])
+            link.impair(held[-1])
         if dice.random() < 0.5:
             assert link.trouble == reduce(LinkImpairment.join, held, NO_IMPAIRMENT)

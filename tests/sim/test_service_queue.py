@@ -34,13 +34,13 @@ def test_a_queue_is_strained_above_half_its_limit_and_overloaded_above_all_of_it
         if paused:
             machine.pause()
         assert machine.queue.length == min(operations, 6)
-        assert (machine.queue.strained, machine.queue.overloaded) == (operations >= 3, operations >= 6)
+        assert (machine.queue.is_over_half_full, machine.queue.overloaded) == (operations >= 3, operations >= 6)
 
 
 def test_a_queue_that_is_exactly_half_full_is_not_strained() -> None:
     _, machine, _ = host_and_tenant(250 * MS)
     machine.queue.load()
-    assert not machine.queue.strained
+    assert not machine.queue.is_over_half_full
 
 
 @pytest.mark.parametrize(("age_us", "remembered"), [(4 * S, 2), (4 * S + 1, 1)])
@@ -50,7 +50,7 @@ def test_a_queue_remembers_the_arrivals_of_four_seconds(age_us: int, remembered:
     assert (machine.queue.holds(Read), machine.queue.holds(Write)) == (True, False)
     lab.advance(age_us)
     machine.arrive(("c:us", 2, Read("k0", 2)))
-    assert [weight for *_, weight in machine.queue.knocks] == [1] * remembered
+    assert [weight for *_, weight in machine.queue.recent_arrivals] == [1] * remembered
 
 
 def test_a_tenant_shares_every_fault_of_its_host() -> None:

@@ -45,7 +45,7 @@ def test_at_most_64_segments_are_unacknowledged() -> None:
         end.stream.send(number)
     assert end.sent == [StreamSegment(2, 1, number, number) for number in range(1, 65)]
     assert end.ring() == (200, list(range(1, 65)))
-    end.stream.hear(StreamAck(1, 2, 3))
+    end.stream.on_ack(StreamAck(1, 2, 3))
     assert [segment.number for segment in end.sent[64:]] == [65, 66, 67]
     assert end.stream.under_way(int) == 67
 
@@ -55,18 +55,18 @@ def test_resends_back_off_to_800_ms_and_start_over_after_an_acknowledgement() ->
     end.stream.send("first")
     end.stream.send("second")
     assert [end.ring() for _ in range(4)] == [(length_ms, [1, 2]) for length_ms in (200, 400, 800, 800)]
-    end.stream.hear(StreamAck(1, 2, 1))
+    end.stream.on_ack(StreamAck(1, 2, 1))
     assert [end.ring(), end.ring()] == [(800, []), (200, [2])]
-    end.stream.hear(StreamAck(1, 2, 2))
+    end.stream.on_ack(StreamAck(1, 2, 2))
     assert (end.ring(), end.timers) == ((400, []), [])
 
 
 @pytest.mark.parametrize(("boot", "to", "remaining"), [(3, 2, 0), (2, 2, 1), (3, 1, 1), (3, 3, 1)])
 def test_an_acknowledgement_counts_only_between_the_current_incarnations(boot: int, to: int, remaining: int) -> None:
     end = Endpoint()
-    end.stream.hear(StreamAck(3, 2, 0))
+    end.stream.on_ack(StreamAck(3, 2, 0))
     end.stream.send("message")
-    end.stream.hear(StreamAck(boot, to, 1))
+    end.stream.on_ack(StreamAck(boot, to, 1))
     assert end.stream.under_way(str) == remaining
 
 

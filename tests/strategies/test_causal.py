@@ -51,7 +51,7 @@ class Client:
 
 def slow_lists(lab: Lab) -> None:
     """Delay the replication of access lists from us to ap by five seconds."""
-    lab.cluster.network.disturb([("ua", "aa")], {"delay_us": 5 * S})
+    lab.cluster.network.impair([("ua", "aa")], {"delay_us": 5 * S})
 
 
 # ── regions
@@ -234,7 +234,7 @@ HALVES = {"acl": ("ul", "el", "em"), "posts": ("up", "ep", "eq")}
 def read_while(lab: Lab, user: str, happens: Callable[[], None]) -> Any:
     """Return a feed read that fetches the access list 200 ms after the post, calling `happens` in between."""
     lists = lab.node("ef").placement.owner_in(f"acl.{user}", "eu")
-    lab.cluster.network.disturb([("ef", lists)], {"delay_us": 200 * MS})
+    lab.cluster.network.impair([("ef", lists)], {"delay_us": 200 * MS})
     reader = lab.query("ef", "read", user)
     lab.advance(20 * MS)
     happens()
@@ -305,7 +305,7 @@ def test_a_node_that_is_in_no_shard_is_a_gateway() -> None:
 def test_a_moved_session_waits_for_its_dependencies() -> None:
     lab = Lab("causal", nodes=ISLANDS, dependency_wait="400ms")
     alice = Client(lab)
-    lab.cluster.network.disturb([("n1", "n3")], {"delay_us": 200 * MS})
+    lab.cluster.network.impair([("n1", "n3")], {"delay_us": 200 * MS})
     alice.context = None
     asked = lab._ask("n1", Write("k0", 1, 1), "")
     lab.advance(10 * MS)
@@ -382,7 +382,7 @@ def test_a_node_with_a_clock_far_ahead_refuses_writes_but_serves_reads() -> None
     lab.advance(1 * S)
     assert [Client(lab).read(node) for node in ISLANDS] == [2, 2, 2]  # what it may not write, it may read
     assert lab.node("n2").view().notes[-1] == tr("strategies.causal-clock-ahead")
-    lab.cluster.machines["n2"].clock.set_right()
+    lab.cluster.machines["n2"].clock.reset_wall_clock()
     assert Client(lab).write("n2", 3) == 3
     lab.advance(1 * S)
     assert [Client(lab).read(node) for node in ISLANDS] == [3, 3, 3]

@@ -27,7 +27,7 @@ class Voter(Strategy):
 
     async def main(self) -> None:
         while True:
-            self.detector.beat(is_caught_up=True)
+            self.detector.send_heartbeats(is_caught_up=True)
             await self.sleep(100 * MS)
 
 

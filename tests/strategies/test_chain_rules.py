@@ -93,7 +93,7 @@ def test_a_successor_is_sent_entries_and_a_joiner_at_most_two_states_by_the_tail
     node = in_epoch_two().node(asked)
     outbox = Outbox(node)
     for _ in range(3):
-        node.extension.teach(asker, CatchUpRequest(2, 0))
+        node.extension.send_missing_state(asker, CatchUpRequest(2, 0))
     assert [type(segment.body) for _, segment in outbox.take(StreamSegment)] == replies
 
 

@@ -611,9 +611,9 @@ def test_gossip_costs_the_receiver_one_operation_per_new_update() -> None:
         FullState("n2.1", 2, 2, deltas, ()),
         FullStateRequest(),
     )
-    assert [node.weighs(body) for body in bodies] == [2, 0, 2, 0]
+    assert [node.handling_cost(body) for body in bodies] == [2, 0, 2, 0]
     node.log.publish(deltas[0], "n3")
-    assert [node.weighs(body) for body in bodies] == [1, 0, 1, 0]
+    assert [node.handling_cost(body) for body in bodies] == [1, 0, 1, 0]
 
 
 def test_gossip_in_flight_is_not_resent_and_lost_gossip_backs_off() -> None:

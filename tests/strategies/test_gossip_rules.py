@@ -22,7 +22,7 @@ def with_updates(count: int, **options) -> tuple[Lab, Outbox]:
     lab = Lab("crdt", sequential=Counter(), gossip="20s", jitter_ppm=0, **options)
     lab.advance(1 * MS)
     node = lab.node("n1")
-    node.gossip.beat.set(20 * S)
+    node.gossip.round_timer.set(20 * S)
     for identity in range(1, count + 1):
         node.take(Write("k0", 1, identity, "add"))
     return lab, Outbox(node)
@@ -35,14 +35,14 @@ def ranges(outbox: Outbox) -> list[tuple[int, int]]:
 def test_an_unacknowledged_batch_is_resent_after_five_quarters_of_a_round_trip_doubling_to_half_a_second() -> None:
     lab, outbox = with_updates(1)
     gossip = lab.node("n1").gossip
-    gossip.tell("n3")
+    gossip.send_deltas("n3")
     assert ranges(outbox) == [(0, 1)]
     for patience_us in (100 * MS, 200 * MS, 400 * MS, 500 * MS, 500 * MS):
         lab.advance(patience_us - 1)
-        gossip.tell("n3")
+        gossip.send_deltas("n3")
         assert ranges(outbox) == []
         lab.advance(1)
-        gossip.tell("n3")
+        gossip.send_deltas("n3")
         assert ranges(outbox) == [(0, 1)]
 
 
@@ -50,20 +50,20 @@ def test_an_unacknowledged_batch_is_resent_after_five_quarters_of_a_round_trip_d
 def test_only_a_full_batch_follows_an_acknowledgement_without_waiting_for_a_round(updates, following) -> None:
     lab, outbox = with_updates(updates)
     gossip = lab.node("n1").gossip
-    gossip.tell("n2")
+    gossip.send_deltas("n2")
     assert ranges(outbox) == [(0, 200)]
     gossip.learn("n2", GossipAck("n2.1", "n1.1", 200))
     assert ranges(outbox) == following
-    assert gossip.unheard == updates
+    assert gossip.unacknowledged == updates
 
 
 @pytest.mark.slow
 def test_a_peer_more_than_4000_deltas_behind_gets_the_full_state() -> None:
     lab, outbox = with_updates(4000)
     node = lab.node("n1")
-    node.gossip.tell("n2")
+    node.gossip.send_deltas("n2")
     node.take(Write("k0", 1, 4001, "add"))
-    node.gossip.tell("n2")
+    node.gossip.send_deltas("n2")
     assert [type(message) for _, message in outbox.take()] == [DeltaBatch, FullState]
 
 
@@ -80,7 +80,7 @@ def test_a_peer_more_than_4000_deltas_behind_gets_the_full_state() -> None:
 def test_a_peers_position_goes_back_only_when_the_peer_has_a_newer_name(by, actor, upto, position) -> None:
     lab, _ = with_updates(3)
     gossip = lab.node("n1").gossip
-    gossip.tell("n2")
+    gossip.send_deltas("n2")
     gossip.learn("n2", GossipAck("n2.2", "n1.1", 2))
     gossip.learn("n2", GossipAck(by, actor, upto))
     assert gossip.acknowledged["n2"].upto == position
@@ -100,7 +100,7 @@ def test_full_states_are_requested_at_most_once_a_second(waited_us: int, request
     lab, outbox = with_updates(0)
     lab.node("n1").gossip.catch_up()
     lab.advance(waited_us)
-    lab.node("n1").gossip.go_round()
+    lab.node("n1").gossip.run_round()
     assert len(outbox.take(FullStateRequest)) == requests
 
 
@@ -126,7 +126,7 @@ def test_a_repair_counts_the_updates_that_no_peer_has() -> None:
     lab, _ = with_updates(3)
     assert lab.strategy.repair_left(lab.cluster, "n2") is None
     count, gossip = lab.strategy.repair_left(lab.cluster, "n1"), lab.node("n1").gossip
-    gossip.tell("n2")
+    gossip.send_deltas("n2")
     assert count() == 3
     gossip.learn("n2", GossipAck("n2.1", "n1.1", 2))
     assert count() == 1
@@ -182,14 +182,14 @@ def test_a_causal_node_distrusts_clocks_more_than_the_bound_ahead_of_the_median(
     fast.clock.jump(ahead_us)
     stamped = Delta("k0", StoredVersion(MIN_TIMESTAMP.next(fast.wall, "n1"), 7, ()))
     assert fast.clocks.own_is_wrong is not trusted
-    assert lab.node("n3").clocks.believes([stamped]) is trusted
+    assert lab.node("n3").clocks.is_within_bound([stamped]) is trusted
 
 
 @pytest.mark.parametrize(("round_trip_us", "offsets"), [(500 * MS, {"n2": 7 * S + 250 * MS}), (500 * MS + 1, {})])
 def test_a_clock_reading_counts_from_the_middle_of_its_round_trip_unless_that_was_too_slow(round_trip_us, offsets):
     clocks = Lab("causal").node("n1").clocks
     clocks.on_time_reply("n2", TimeReply(-round_trip_us, 7 * S))
-    assert clocks.walls == offsets
+    assert clocks.wall_offsets == offsets
     assert clocks.time_of_day() == 0, "of two clocks, the earlier is the reference"
 
 

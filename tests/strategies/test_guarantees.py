@@ -294,7 +294,7 @@ def test_a_strategy_that_overrides_no_hook_gets_cautious_defaults() -> None:
     with pytest.raises(NotImplementedError):
         bare.when_cut(cluster.geography, {}, ("n1",), "read")
     assert bare.operate(cluster, "repair", ("n1",), 2) == tr("strategies.has-no-verb", title="Bare", verb="repair")
-    assert (bare.moot(cluster, "repair", ("n1",)), bare.move_outcome(cluster, "repair", ("n1",))) == (None, "")
+    assert (bare.why_no_effect(cluster, "repair", ("n1",)), bare.move_outcome(cluster, "repair", ("n1",))) == (None, "")
     assert bare.repair_goal(cluster, "n1") is bare.repair_left(cluster, "n1") is None
     assert bare.membership_goal(cluster, ("n1",)) is None
     assert bare.stale_plan(cluster, 0)

@@ -44,7 +44,7 @@ def test_any_node_coordinates_requests_without_a_leader() -> None:
     seen = [cluster.read(node) for node in ("n1", "n2", "n3")]
     cluster.advance(1 * S)
     assert [one.reply for one in seen] == [Ok(3, "n1"), Ok(3, "n2"), Ok(3, "n3")]
-    assert not cluster.cluster.reigns
+    assert not cluster.cluster.leaderships
     assert cluster.roles() == {"n1": "replica 3", "n2": "replica 3", "n3": "replica 3"}
 
 
@@ -107,7 +107,7 @@ def test_concurrent_writes_on_a_full_disk_do_not_share_a_version() -> None:
 
 def test_a_duplicated_write_is_stored_once() -> None:
     cluster = lab()
-    cluster.cluster.network.disturb([("c:us", "n1")], {"duplicate_ppm": 1_000_000})
+    cluster.cluster.network.impair([("c:us", "n1")], {"duplicate_ppm": 1_000_000})
     asked = cluster.write("n1", 7)
     cluster.advance(1 * S)
     assert asked.reply == Ok(7, "n1")
@@ -189,7 +189,7 @@ class AsksNobody(Majority):
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         if boot > 1:
-            machine.disk.lay_down(WIPE_VECTOR_KEY, EMPTY_VECTOR)
+            machine.disk.preload(WIPE_VECTOR_KEY, EMPTY_VECTOR)
         super().__init__(machine, cluster, boot)
 
 
@@ -262,7 +262,7 @@ def test_an_acknowledgement_from_before_the_wipe_does_not_count() -> None:
         asked = cluster.write("n1", 7)
         cluster.advance(3_500)  # n1 asks, and has not heard yet what is there
         cluster.cut("n1", "n4 n5")
-        cluster.cluster.network.disturb([("n1", "n3")], {"delay_us": 300 * MS})
+        cluster.cluster.network.impair([("n1", "n3")], {"delay_us": 300 * MS})
         cluster.advance(10 * MS)
         assert stored(cluster, "n2")[1] == 7
         cluster.cut("n1", "n2")

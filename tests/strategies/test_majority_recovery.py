@@ -32,14 +32,14 @@ def test_recovery_needs_more_than_half_of_the_peers_intact_or_all_of_them(size, 
     node = with_n1_wiped(size).node("n1")
     for peer, knows in zip(node.peers, [True] * intact + [False] * also_wiped, strict=False):
         node.recovery.on_recovery_response(peer, RecoveryResponse(2, knows, (), ()))
-    assert node.recovery.remembers is recovered
+    assert node.recovery.is_intact is recovered
 
 
 @pytest.mark.parametrize("boot", [1, 3])
 def test_a_response_to_another_boot_does_not_count(boot: int) -> None:
     recovery = with_n1_wiped(2).node("n1").recovery
     recovery.on_recovery_response("n2", RecoveryResponse(boot, True, (), ()))
-    assert not recovery.remembers
+    assert not recovery.is_intact
 
 
 def test_only_peers_that_have_not_sent_intact_data_are_asked_again_each_second() -> None:

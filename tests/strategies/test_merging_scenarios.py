@@ -80,7 +80,7 @@ def moves(kernel: Kernel) -> Lab:
     With `dependency-wait` off she gets a reply at once, without her own write.
     """
     lab = Lab("causal", kernel=kernel, jitter_ppm=0, nodes=ISLANDS)
-    lab.cluster.network.disturb([("n1", "n3")], {"delay_us": 200 * MS})
+    lab.cluster.network.impair([("n1", "n3")], {"delay_us": 200 * MS})
 
     def follow(node: str, number: int) -> None:
         seen = lab.asked[number].reply

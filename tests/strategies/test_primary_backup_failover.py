@@ -108,7 +108,7 @@ def test_a_backup_acknowledgement_from_an_older_epoch_is_ignored() -> None:
     """n3's acknowledgement of four entries arrives after n1 was deposed, promoted again and given four others."""
     cluster = lab(replication="semi-sync")
     network = cluster.cluster.network
-    network.disturb([("n3", "n1")], {"delay_us": 5 * S})
+    network.impair([("n3", "n1")], {"delay_us": 5 * S})
     cluster.cut("n2", "n1 n3")
     for value in (1, 2, 3):
         cluster.write("n1", value)

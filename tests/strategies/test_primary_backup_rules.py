@@ -130,12 +130,12 @@ def test_a_promoted_primary_counts_no_backup_until_it_has_replied() -> None:
 )
 def test_strict_fencing_needs_all_replicas_but_those_that_a_write_waits_for(knobs: dict, need: int) -> None:
     lab = started(monitor=MonitorConfig(sites=("cloud",)), failover="auto", fencing="must", **knobs)
-    controller = lab.cluster.seats["m:cloud"].node.monitor_seat
+    controller = lab.cluster.monitor_machines["m:cloud"].node.site_monitor
     results = []
 
     async def fence() -> None:
         try:
-            results.append(len(await controller.leave_surely(lab.cluster.new_epoch())))
+            results.append(len(await controller.fence_epoch(lab.cluster.new_epoch())))
         except NoQuorum as error:
             results.append(error.reason)
 
@@ -160,9 +160,9 @@ def test_a_failover_that_cannot_fence_enough_replicas_fences_none() -> None:
 @pytest.mark.parametrize(("since_us", "wanted"), [(5 * S - 1, False), (5 * S, True)])
 def test_no_failover_follows_another_within_the_recovery_block(since_us: int, wanted: bool) -> None:
     lab = started(monitor=MonitorConfig(sites=("cloud",)), recovery_block="5s")
-    controller = lab.cluster.seats["m:cloud"].node.monitor_seat
+    controller = lab.cluster.monitor_machines["m:cloud"].node.site_monitor
     lab.crash("n1")
-    controller.hear_recovery(1)
+    controller.record_recovery(1)
     lab.advance(since_us)
     lab.tune("failover", "auto")
     assert controller.wants_failover() is wanted
@@ -236,7 +236,7 @@ def test_debts_count_acknowledged_writes_and_a_deposed_primary_counts_what_it_di
     lab.heal("n3", "n1")
     lab.boot("n1")
     lab.advance(1 * S)
-    assert [node.log.thrown for node in lab.cluster.nodes] == [2, 1, 0, 0]
+    assert [node.log.discarded_count for node in lab.cluster.nodes] == [2, 1, 0, 0]
 
 
 @pytest.mark.parametrize(("crash_at", "kept"), [(10 * S - 1, 0), (10 * S + 10 * MS, 7)])
@@ -256,7 +256,7 @@ def test_snapshot_persistence_saves_every_ten_seconds(crash_at: int, kept: int) 
 def test_a_witness_votes_for_a_newer_epoch_after_the_detection_time(silence_us, epoch, granted) -> None:
     lab, node = witness()
     lab.advance(1 * S)
-    node.beat("n1", WitnessHeartbeat(2))
+    node.on_heartbeat("n1", WitnessHeartbeat(2))
     lab.advance(silence_us)
     assert node.elect("m", FailoverRequest(epoch)).granted is granted
 
@@ -265,9 +265,9 @@ def test_a_witness_deposes_only_primaries_of_older_epochs() -> None:
     _, node = witness()
     outbox = Outbox(node)
     for source, epoch in (("n2", 2), ("n2", 2), ("n1", 1)):
-        node.beat(source, WitnessHeartbeat(epoch))
+        node.on_heartbeat(source, WitnessHeartbeat(epoch))
     assert outbox.take() == [("n1", Deposed(2, "n2"))]
-    assert not node.let_alone("n1", FallbackRequest(1, (1, 1))).granted
+    assert not node.on_fallback_request("n1", FallbackRequest(1, (1, 1))).granted
 
 
 @pytest.mark.parametrize(
@@ -277,8 +277,8 @@ def test_a_witness_deposes_only_primaries_of_older_epochs() -> None:
 def test_a_witness_ends_a_fallback_only_on_news_of_that_turn_or_a_later_one(end: tuple, ended: bool) -> None:
     _, node = witness()
     request = FallbackRequest(2, (1, 2))
-    assert node.let_alone("n1", request).granted
-    node.beat("n1", WitnessHeartbeat(2))
+    assert node.on_fallback_request("n1", request).granted
+    node.on_heartbeat("n1", WitnessHeartbeat(2))
     node.together("n1", FallbackEnd(*end))
     assert (node.alone is None) is ended
-    assert node.let_alone("n1", request).granted is not ended
+    assert node.on_fallback_request("n1", request).granted is not ended

@@ -13,7 +13,7 @@ from tests.support.harness import MS, Lab, S
 def test_a_directory_request_times_out_even_if_the_clock_slows_meanwhile() -> None:
     """Otherwise the failover controller would wait for ever."""
     lab = Lab("majority")
-    off = Cluster(lab.timeline, lab.cluster.geography, Majority.staff, lab.cluster.knobs, product="leases")
+    off = Cluster(lab.timeline, lab.cluster.geography, Majority.create_node, lab.cluster.knobs, product="leases")
     directory, asker, heard = ProductDirectory("shop", off), lab.node("n1"), list[Lease | None]()
 
     async def ask() -> None:

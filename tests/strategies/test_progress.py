@@ -134,7 +134,7 @@ def test_a_leader_keeps_the_votes_that_are_on_its_voters_disks():
     session = start("raft", faults=[{"at": "1s", "for": "30s", "crash": "n1"}])
     seen = sample(session, 8_000, lambda inspector: {name: inspector.votes(name) for name in NODES})
     assert not any(seen[0].values())
-    leader = session.cluster.reigns[-1].node
+    leader = session.cluster.leaderships[-1].node
     counts = dict.fromkeys((votes[leader].name, len(votes[leader].replied)) for votes in seen if votes[leader])
     assert list(counts) == [("pre-votes", 1), ("pre-votes", 2), ("votes", 1), ("votes", 2), ("votes", 3)]
     assert [session.cluster.machines[name].disk["voted"] for name in seen[-1][leader].replied] == [leader] * 3

@@ -22,7 +22,7 @@ class Watcher(Strategy):
 
     async def main(self) -> None:
         while True:
-            self.detector.beat(hints=0)
+            self.detector.send_heartbeats(hints=0)
             await self.sleep(HEARTBEAT_US)
 
 
@@ -41,19 +41,19 @@ def test_a_one_way_link_failure_marks_the_peer_as_down() -> None:
     lab = Lab(Watcher)
     lab.cluster.network.cut([("n1", "n2")])
     lab.advance(2 * S)
-    assert lab.node("n1").detector.well == ("n1", "n3")
+    assert lab.node("n1").detector.last_healthy == ("n1", "n3")
     lab.cluster.network.heal([("n1", "n2")])
     lab.advance(1 * S)
-    assert lab.node("n1").detector.well == ("n1", "n2", "n3")
+    assert lab.node("n1").detector.last_healthy == ("n1", "n2", "n3")
     assert lab.node("n1").detector.changes == 2
 
 
 def test_fallback_nodes_replace_replicas_in_preference_list_order() -> None:
     placement = node().placement
     assert placement.targets("k0") == {"n1": "", "n2": "", "n3": ""}
-    placement.detector.well = ("n1", "n4", "n5")
+    placement.detector.last_healthy = ("n1", "n4", "n5")
     assert placement.targets("k0") == {"n1": "", "n4": "n2", "n5": "n3"}
-    placement.detector.well = ("n1", "n5")
+    placement.detector.last_healthy = ("n1", "n5")
     assert placement.targets("k0") == {"n1": "", "n3": "", "n5": "n2"}
 
 

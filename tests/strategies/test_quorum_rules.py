@@ -36,8 +36,8 @@ def test_a_peer_is_suspected_after_more_than_700_ms_of_silence(silence_us: int, 
     lab.cut("n1", "n2 n3")
     lab.advance(silence_us)
     detector, outbox = lab.node("n1").detector, Outbox(lab.node("n1"))
-    assert detector.beat(hints=0) is not heard
-    assert ("n2" in detector.well) is ("n2" in outbox.take()[0][1].hears) is heard
+    assert detector.send_heartbeats(hints=0) is not heard
+    assert ("n2" in detector.last_healthy) is ("n2" in outbox.take()[0][1].hears) is heard
 
 
 @pytest.mark.parametrize(
@@ -45,8 +45,8 @@ def test_a_peer_is_suspected_after_more_than_700_ms_of_silence(silence_us: int, 
 )
 def test_hints_count_as_lost_only_if_their_holder_restarts_without_them(boot, before, after, lost) -> None:
     lab = Lab("quorum")
-    lab.node("n1").detector.hear("n2", QuorumHeartbeat(1, (), before))
-    lab.node("n1").detector.hear("n2", QuorumHeartbeat(boot, (), after))
+    lab.node("n1").detector.on_heartbeat("n2", QuorumHeartbeat(1, (), before))
+    lab.node("n1").detector.on_heartbeat("n2", QuorumHeartbeat(boot, (), after))
     assert lab.cluster.reached["hint-lost"] == lost
 
 
@@ -73,7 +73,7 @@ def test_hints_are_sent_only_to_homes_that_are_reachable() -> None:
     node = five().node("n4")
     for home in ("n1", "n2"):
         node.handoff.keep("k0", written("n5.1", 7), home)
-    node.detector.well, outbox = ("n2", "n4"), Outbox(node)
+    node.detector.last_healthy, outbox = ("n2", "n4"), Outbox(node)
     node.handoff.hand_off()
     assert [(to, hint.home) for to, hint in outbox.take(HintedPut)] == [("n2", "n2")]
 
@@ -89,7 +89,7 @@ def test_fifty_hints_are_sent_per_heartbeat_and_a_requesting_home_goes_first() -
     assert [hint.key for _, hint in first] == [f"k{number}" for number in range(50)]
     node.handoff.hand_off("n2")
     assert [to for to, _ in outbox.take()] == ["n2"] + ["n1"] * 49
-    node.handoff.go_round()
+    node.handoff.run_round()
     assert [hint.key for _, hint in outbox.take()] == [f"k{number}" for number in range(99, 120)]
     assert node.handoff.delivered(first[0][1].poll)
     assert not node.handoff.delivered(first[0][1].poll)
@@ -102,7 +102,7 @@ def test_background_repairs_run_exactly_once_per_interval(knob: str, kind: type)
     node.handoff.keep("k0", written("n5.1", 7), "n5")
     outbox, sent_at = Outbox(node), []
     for _ in range(25):
-        node.detector.echoed["n5"] = node.now
+        node.detector.echoed_at["n5"] = node.now
         lab.advance(100 * MS)
         sent_at += [(to, lab.timeline.now) for to, _ in outbox.take(kind)]
     assert sent_at == [("n5", 1 * S), ("n5", 2 * S)]

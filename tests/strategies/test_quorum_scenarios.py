@@ -44,7 +44,7 @@ def jumped_clock(kernel: Kernel) -> Lab:
     lab.later(2 * S, lab.write, "n2", 1)
     lab.later(3 * S, lab.write, "n1", 2)
     lab.later(4 * S, lab.read, "n1")
-    lab.later(5 * S, clock.set_right)
+    lab.later(5 * S, clock.reset_wall_clock)
     lab.later(6 * S, lab.write, "n3", 3)
     lab.later(7 * S, lab.read, "n3")
     lab.later(8 * S, lab.operate, "reconcile", "all", "lww")

@@ -36,7 +36,7 @@ def succeeds(lab: Lab, f: str) -> bool:
 def test_raft_elects_only_with_a_majority(size, side, is_majority, pre_vote) -> None:
     lab = split_cluster("raft", size, side, leader=f"n{size}", pre_vote=pre_vote)
     lab.advance(8 * S)
-    assert any(reign.node in names(1, side) for reign in lab.cluster.reigns) == is_majority
+    assert any(reign.node in names(1, side) for reign in lab.cluster.leaderships) == is_majority
 
 
 @splits

@@ -107,7 +107,7 @@ class Experiment:
         self.timeline = SteppedTimeline("PBS")
         self.cluster = Cluster(self.timeline, self._geography(), lambda *where: Quiet(*where), self._knobs())
         writes = [(WRITER, home) for home in self.setting.homes]
-        self.cluster.network.disturb(writes, {"reorder_ppm": int(self.setting.late * 1_000_000)})
+        self.cluster.network.impair(writes, {"reorder_ppm": int(self.setting.late * 1_000_000)})
         self.cluster.attach_clients(WRITER, self)
         self.cluster.attach_clients(READER, self)
         self.cluster.boot()

@@ -48,7 +48,7 @@ def test_partially_connected_nodes_keep_deposing_a_plain_raft_leader() -> None:
     """n4 campaigns with ever higher terms, which n2 passes on."""
     lab = half_deaf(pre_vote="off", check_quorum="off")
     plain = answered(lab, 20)
-    assert len(lab.cluster.reigns) > 5
+    assert len(lab.cluster.leaderships) > 5
     assert plain < 180
 
 

@@ -41,7 +41,7 @@ def deposed(reads: str) -> Lab:
     lab.advance(3 * S)
     lab.write("n2", 8)
     lab.advance(500 * MS)
-    assert lab.node("n1").role.word == lab.node(lab.cluster.reigns[-1].node).role.word == "leader"
+    assert lab.node("n1").role.word == lab.node(lab.cluster.leaderships[-1].node).role.word == "leader"
     assert len(leaders(lab)) == 2
     return lab
 

@@ -73,7 +73,7 @@ def test_at_most_one_leader_a_term(tried: range) -> None:
         lab = Lab("raft", nodes=FIVE, election_timeout="100ms", pre_vote="off", seed=f"S{seed}", between_us=80 * MS)
         lab.disturb(loss_ppm=300_000, duplicate_ppm=200_000, reorder_ppm=300_000)
         lab.advance(4 * S)
-        reigns = [(reign.epoch, reign.node) for reign in lab.cluster.reigns]
+        reigns = [(reign.epoch, reign.node) for reign in lab.cluster.leaderships]
         assert len({epoch for epoch, _ in reigns}) == len(reigns), (seed, reigns)
 
 
@@ -209,7 +209,7 @@ def test_the_initial_vote_survives_a_crash_at_time_zero() -> None:
         lab.boot(name)
     lab.cut("n1", "n2 n3")
     lab.advance(10 * S)
-    terms = [reign.epoch for reign in lab.cluster.reigns]
+    terms = [reign.epoch for reign in lab.cluster.leaderships]
     assert terms[0] == 1 < terms[1]
     assert len(terms) == len(set(terms))
 

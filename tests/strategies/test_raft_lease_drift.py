@@ -36,7 +36,7 @@ def test_a_lease_read_under_clock_drift_is_stale() -> None:
     golden = GOLDEN / "raft-lease-under-drift-is-stale.txt"
     check_golden(golden, lab.transcript())
     _, wrote, stale, *_ = lab.asked.values()
-    assert wrote.reply == Ok(2, lab.cluster.reigns[-1].node)
+    assert wrote.reply == Ok(2, lab.cluster.leaderships[-1].node)
     assert stale.reply == Ok(1, "n1")
     assert stale.at > wrote.replied
 

@@ -38,7 +38,7 @@ sets = st.lists(st.sampled_from(NAMES), min_size=1, unique=True).map(tuple)
 def test_quorums_intersect_throughout_a_joint_consensus_change(
     old: tuple[str, ...], new: tuple[str, ...], data: st.DataObject
 ) -> None:
-    before, joint, after = Membership(old), Membership(old).towards(new), Membership(new)
+    before, joint, after = Membership(old), Membership(old).joint_with(new), Membership(new)
 
     def decides(members: Membership) -> set[str]:
         chosen: set[str] = set()

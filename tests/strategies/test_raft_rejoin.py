@@ -114,7 +114,7 @@ def test_a_power_loss_at_time_zero_is_not_treated_as_a_wipe() -> None:
     lab.crash("n2", "lose")
     lab.boot("n2")
     node = lab.node("n2")
-    assert node.server.remembers
+    assert node.server.is_intact
     assert (node.server.term, node.server.voted) == (1, "n1")
 
 

@@ -45,7 +45,7 @@ def test_a_voter_protects_a_possible_leader_for_one_election_timeout(restarted, 
         lab.crash("n2")
         lab.boot("n2")
     else:
-        lab.node("n2").server.hear_leader("n1", 1)
+        lab.node("n2").server.follow_leader("n1", 1)
     lab.advance(waited_us)
     assert grants_pre_vote(lab, "n2") is granted
 
@@ -161,7 +161,7 @@ def test_a_membership_change_is_given_up_after_ten_seconds_without_the_newcomer(
     lab.cut("n3", "n1 n2")
     lab.operate("reconfigure", "n1", "n2", "n3")
     lab.advance(11 * S)
-    assert [at for at, _ in lab.cluster.news] == [12 * S]
+    assert [at for at, _ in lab.cluster.move_reports] == [12 * S]
     assert lab.node("n1").role.replication.targets == ("n2",)
 
 
@@ -215,8 +215,8 @@ def test_membership_history_at_the_index_of_each_change() -> None:
     log = TermLog(MemoryStorage(LogEntry(1, command) for command in (second, None, third)))
     history = MembershipHistory(0, first, log)
     assert [history.at(index) for index in range(5)] == [first, second, second, third, third]
-    assert not history.hear(3, first)
-    assert not history.hear(4, Membership(("n1",), (), 7))
+    assert not history.record(3, first)
+    assert not history.record(4, Membership(("n1",), (), 7))
     history.cut(4)
     history.drop(0)
     assert (history.at(0), history.newest) == (first, third)

@@ -65,9 +65,9 @@ def measured(seed: str, servers: int, timeout: str) -> int:
     lab.advance(200 * MS)
     lab.cut("n1", " ".join(name for name in nodes if name != "n1"))
     last = max(node.server.leader_heard_at for node in lab.cluster.nodes if node.name != "n1")
-    while len(lab.cluster.reigns) == 1:
+    while len(lab.cluster.leaderships) == 1:
         lab.advance(100 * MS)
-    return lab.cluster.reigns[1].at - last
+    return lab.cluster.leaderships[1].at - last
 
 
 def quantile(values: list[int], share: float) -> int:

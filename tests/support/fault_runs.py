@@ -138,7 +138,7 @@ def run_config(setting: RunConfig, *, kernel: str = "") -> Outcome:
 
     run_headless(session.timeline, hosted)
     judge = session.judge
-    elections = len(session.cluster.reigns)
+    elections = len(session.cluster.leaderships)
     digest, reached = session.timeline.trace.digest if kernel else object(), session.cluster.reached
     charges = [charge for charge in judge.charges if not _is_lost_to_wipes(session, charge)]
     return Outcome(case.seed, case.faults, charges, elections, judge.answered, digest, reached)
@@ -216,4 +216,6 @@ def count_rare_states(outcomes: Iterable[Outcome]) -> Counter[str]:
 
 def swarm_kinds(*, defying: bool = False) -> tuple[str, ...]:
     """Return the swarm kinds, sorted. Those that violate common assumptions are included only if `defying`."""
-    return tuple(kind for kind in sorted(FAULT_MAKERS) if defying or not FAULTS[fault_keyword(kind)].defies)
+    return tuple(
+        kind for kind in sorted(FAULT_MAKERS) if defying or not FAULTS[fault_keyword(kind)].violated_assumption
+    )

@@ -74,7 +74,12 @@ class Lab:
         geography = _geography(dict(nodes or THREE), inside_us, between_us, jitter_ppm, prefer)
         geography = replace(geography, shards=shards or {}, lag_us=lag_us or {}, witnesses=witnesses, monitor=monitor)
         self.cluster = Cluster(
-            self.timeline, geography, self.strategy.staff, settings, sequential, seat=self.strategy.seat
+            self.timeline,
+            geography,
+            self.strategy.create_node,
+            settings,
+            sequential,
+            monitor_class=self.strategy.monitor_node_class,
         )
         for group in geography.groups:
             self.cluster.attach_clients(group, self)
@@ -148,7 +153,7 @@ class Lab:
         """Degrade all links between nodes, for example with `loss_ppm=300_000`."""
         links = self.cluster.network.links
         pairs = [pair for pair in links if not any(name.startswith("c:") for name in pair)]
-        self.cluster.network.disturb(pairs, effects)
+        self.cluster.network.impair(pairs, effects)
 
     def crash(self, node: str, fate: str = "keep") -> None:
         """Cut the node's power. `fate` says what happens to its disk."""

@@ -30,7 +30,7 @@ class Shift:
         self.pages = tuple(PageCall(round(at * S), ("Something is broken.",)) for at in pages)
         meters = SimpleNamespace(
             group_window=lambda group, now: SimpleNamespace(
-                decided=10, fallen=any(since * S <= now < until * S for since, until in fallen[group])
+                decided=10, is_outage=any(since * S <= now < until * S for since, until in fallen[group])
             )
         )
         self.services = [SimpleNamespace(name="", clients=fallen, judge=SimpleNamespace(meters=meters))]

@@ -26,12 +26,12 @@ def test_step_stops_with_a_message_half_way() -> None:
 def test_caption_says_that_a_candidate_asks_for_votes() -> None:
     session = new_session("raft", rate=0, seconds=10, watched=True)
     captions = []
-    while not session.cluster.reigns:
+    while not session.cluster.leaderships:
         since = session.now
         run_stepped(step_to_next_event(session))
         flights = flight_views(session, VisibilityFilter(session))
         view = SimpleNamespace(now=session.now, faults=(), log=(), flights=flights)
         captions.append(describe_step(session, view, since).partition("  ")[2])
-    leader = session.cluster.reigns[0].node
+    leader = session.cluster.leaderships[0].node
     voters = " and ".join(name for name in session.cluster.members if name != leader)
     assert f"{leader} asks {voters} for votes" in captions

@@ -145,7 +145,7 @@ def test_knob_shows_its_latency_cost_and_risk() -> None:
     (local,) = briefing_view(level, knobs={"reads": "local"}).knobs
     assert local.costs == ""
     assert local.risk is not None
-    assert local.risk.sin is FailureMode.WRONG
+    assert local.risk.failure_mode is FailureMode.WRONG
     replication, reads = (knob for knob in reversed(briefing_view(level, offer="pb-semi").knobs))
     assert (replication.value, replication.costs) == (
         "semi-sync",

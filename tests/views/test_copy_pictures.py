@@ -200,7 +200,7 @@ def test_a_returned_item_and_a_leaked_post_are_named():
 def test_each_replica_names_the_holders_of_its_locks():
     game = capgame.start("the-undead-leader")
     picture = view_at(game, 2).copy_at("n1")
-    workers = {worker.process: worker.name for worker in game._session.service.worker_groups[0].everybody.values()}
+    workers = {worker.process: worker.name for worker in game._session.service.worker_groups[0].by_name.values()}
     holders = [workers.get(copy_of(game, "n1", f"l{index}").worker, "dc-free") for index in range(8)]
     assert [f"dc-{part.names[0]}" for part in picture.parts] == holders
     assert len(set(holders)) > 1

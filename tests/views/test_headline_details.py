@@ -45,7 +45,7 @@ def test_headline_says_that_clients_still_use_the_old_primary_after_a_promotion(
 
 def test_headline_says_that_clients_still_use_the_old_primary_after_its_restart():
     session = run_until(BLIND, 26 * S, seed="A0", moves=["page 1 + 1s promote n2", "page 1 + 4s restart n1"])
-    assert [reign.node for reign in session.cluster.reigns] == ["n1", "n2", "n1"]
+    assert [reign.node for reign in session.cluster.leaderships] == ["n1", "n2", "n1"]
     assert quote("headline.still-asks", group="HALL", node="n1") in QuotableText(
         build_shift_view(session).headline.sentence
     )

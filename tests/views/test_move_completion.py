@@ -136,7 +136,7 @@ def test_rejoining_chain_node_is_shown_as_catching_up():
     assert tr("trouble.is-catching-up", who="n2") in seen.headline.sentence
     assert tr("console.move-begun", text=BACK, nodes="n2", count=1) in pager_texts(session)
     assert tr("console.move-done", text="reconfigure n1 n3 n4") in pager_texts(session)
-    assert tr("console.is-catching-up") in session.cluster.news[-1][1]
+    assert tr("console.is-catching-up") in session.cluster.move_reports[-1][1]
 
 
 @pytest.mark.slow

@@ -28,7 +28,7 @@ S = 1_000_000
 @pytest.mark.parametrize(("verb", "target"), [("route", "home"), ("route", "n3"), ("shed", "0")])
 def test_a_pointless_move_names_its_region_as_the_map_does(verb, target):
     session = run_until(find_level("first-cut"), SECOND_US)
-    assert "EU" in session.operator.moot(Move(verb, ("eu", target))).split()
+    assert "EU" in session.operator.why_no_effect(Move(verb, ("eu", target))).split()
 
 
 def test_a_group_with_several_nodes_lists_them_in_words():

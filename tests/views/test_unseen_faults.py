@@ -107,7 +107,7 @@ def with_more(*faults):
 
 def test_probe_reports_the_worst_first_and_omits_the_delay_of_a_cut_link():
     faults = with_more("link: n1 <-> n2, delay: 300ms", 'link: "c:b -> n1", loss: 15%', "cut: n1 | *")
-    ((_, report),) = at(5, faults, "4s probe n1").cluster.news
+    ((_, report),) = at(5, faults, "4s probe n1").cluster.move_reports
     cut_off = tr("faults.found-cut-off", peers="n2 and n3", count=2)
     loss = tr("faults.figure-loss", percent=15)
     bad = tr("faults.found-bad-link", peers=tr("faults.customers", group="b"), count=1, figures=loss)
@@ -117,7 +117,7 @@ def test_probe_reports_the_worst_first_and_omits_the_delay_of_a_cut_link():
 
 def test_probe_reports_each_link_with_its_own_measurements():
     faults = with_more("link: n2 -> n1, delay: 7s", "link: n2 <-> n3, delay: 150ms, loss: 10%")
-    ((_, report),) = at(5, faults, "4s probe n2").cluster.news
+    ((_, report),) = at(5, faults, "4s probe n2").cluster.move_reports
     far, near = (tr("faults.figure-trip", time=time) for time in ("7,010 ms", "302 ms"))
     lossy = join_names([near, tr("faults.figure-loss", percent=19)], "")
     assert tr("faults.found-slow-link", peers="n1", count=1, figures=far) in report
@@ -126,13 +126,13 @@ def test_probe_reports_each_link_with_its_own_measurements():
 
 def test_equally_degraded_links_share_a_clause_in_cluster_order():
     faults = with_more("link: n2 <-> n3, delay: 100ms", "link: n2 <-> n1, delay: 100ms")
-    ((_, report),) = at(5, faults, "4s probe n2").cluster.news
+    ((_, report),) = at(5, faults, "4s probe n2").cluster.move_reports
     trips = tr("faults.figure-trip", time="202–210 ms")
     assert tr("faults.found-slow-link", peers="n1 and n3", count=2, figures=trips) in report
 
 
 def test_probe_lists_nodes_before_clients():
-    ((_, report),) = at(5, "cut: a | b", "4s probe n1").cluster.news
+    ((_, report),) = at(5, "cut: a | b", "4s probe n1").cluster.move_reports
     assert f"n2, n3 and {tr('faults.customers', group='b')}" in report
 
 
@@ -328,7 +328,7 @@ def test_unneeded_clock_move_costs_attention_if_refunds_are_off(refund, left):
 @pytest.mark.parametrize("fault", [fault for fault in FAULTS if fault.startswith(("cut", "link", "clock"))])
 def test_probe_also_reports_visible_faults(fault):
     both = f"disk-full: n3}}\n  - {{at: 2s, {fault}"
-    ((_, report),) = at(5, both, "4s probe n1").cluster.news
+    ((_, report),) = at(5, both, "4s probe n1").cluster.move_reports
     assert FAULTS[fault] in report
 
 
@@ -340,13 +340,13 @@ def test_probe_also_reports_visible_faults(fault):
     ],
 )
 def test_probe_reports_clock_drift_and_offset(drift, finding):
-    ((_, report),) = at(5, f"clock: n1, drift: {drift}", "4s probe n1").cluster.news
+    ((_, report),) = at(5, f"clock: n1, drift: {drift}", "4s probe n1").cluster.move_reports
     assert finding in QuotableText(report)
 
 
 def test_probe_and_pager_report_when_clients_can_reach_a_node_again():
     session = at(8, 'cut: "c:a -/- n1", for: 4s', "3s probe n1", "6.5s probe n1")
-    (_, during), (_, after) = session.cluster.news
+    (_, during), (_, after) = session.cluster.move_reports
     assert tr("faults.found-cut-off", peers=tr("faults.customers", group="a"), count=1) in during
     assert during != quote("console.in-reach")
     assert after == quote("console.in-reach")

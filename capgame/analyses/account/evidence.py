@@ -236,8 +236,8 @@ class RunEvidence:
 
 def _changes_of_leader(service: Service) -> list[tuple[int, str]]:
     """Return the first leader and each other that took over, by time. A leader may restart in a new epoch."""
-    reigns = groupby(service.cluster.takeovers, key=lambda takeover: takeover.node)
-    return [(next(takeovers).at, node) for node, takeovers in reigns]
+    leaderships = groupby(service.cluster.takeovers, key=lambda takeover: takeover.node)
+    return [(next(takeovers).at, node) for node, takeovers in leaderships]
 
 
 def _observed(mechanism: Mechanism, op: Operation, **details: object) -> Sighting:

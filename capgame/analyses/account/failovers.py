@@ -70,8 +70,8 @@ def _main_decline(harms: Sequence[Harm], service: Service) -> NoFailover | None:
     for decline in service.cluster.evidence.declined_failovers:
         if decline.at_us // SECOND_US in seconds:
             # The monitor may promote the same node again, which ends a wait too.
-            reign = sum(promotion.at <= decline.at_us for promotion in service.cluster.takeovers)
-            groups[reign, decline.obstacle, decline.detail].append(decline)
+            leadership = sum(promotion.at <= decline.at_us for promotion in service.cluster.takeovers)
+            groups[leadership, decline.obstacle, decline.detail].append(decline)
     lasting = [group for group in groups.values() if _count_seconds(group) >= MIN_DECLINED_SECONDS]
     if not lasting:
         return None

@@ -67,7 +67,7 @@ class FailureLog:
         """Note the possible reasons of each request that has just failed, if it was sent from `since_us` on."""
         for service in session.services:
             failed = self._newly_failed(service, since_us)
-            was_leaderless = self._leaderless.pop(service.name, False) or not service.cluster.reigns
+            was_leaderless = self._leaderless.pop(service.name, False) or not service.cluster.leaderships
             if not failed:
                 continue
             try:

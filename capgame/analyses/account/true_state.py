@@ -28,7 +28,7 @@ def read_cluster(service: Service, nemesis: Nemesis) -> ClusterState:
     statuses = service.statuses()
     cut_links = {link for active in nemesis.active for link in severed_links(active)}
     since = service.timeline.now - LEADER_CHANGE_WINDOW_US
-    recent_reigns = sum(reign.at > since for reign in service.cluster.reigns[1:])
+    recent_leaderships = sum(leadership.at > since for leadership in service.cluster.leaderships[1:])
     has_leader = any(status.leads for status in statuses.values())
     return ClusterState(
         nodes={name: _read_node(service, name, statuses, cut_links) for name in service.cluster.machines},
@@ -36,8 +36,9 @@ def read_cluster(service: Service, nemesis: Nemesis) -> ClusterState:
         cut_links=cut_links,
         link_faults=list(_link_faults(nemesis)),
         is_chain=strategy.in_line,
-        lacks_leader=bool(service.cluster.reigns or strategy.by_majority) and not (strategy.leaderless or has_leader),
-        elections=recent_reigns if strategy.by_majority else 0,
+        lacks_leader=bool(service.cluster.leaderships or strategy.by_majority)
+        and not (strategy.leaderless or has_leader),
+        elections=recent_leaderships if strategy.by_majority else 0,
         takes_locks=service.workload.takes_locks,
         absent_holder=find_absent_holder(service, reversed(nemesis.begun)),
     )
@@ -55,7 +56,9 @@ def find_absent_holder(service: Service, newest_first: Iterable[ActiveFault]) ->
 
     A fault can stop a worker only as the `holder` of a lock, and counts for as long as that lock could stay held.
     """
-    workers = {worker.name: worker.owner for crew in service.worker_groups for worker in crew.everybody.values()}
+    workers = {
+        worker.name: worker.owner for worker_group in service.worker_groups for worker in worker_group.by_name.values()
+    }
     if not workers:
         return None
     hold_us = longest_hold_us(service.config.strategy.knobs, service.cluster.knobs)

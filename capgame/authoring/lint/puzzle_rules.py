@@ -45,7 +45,7 @@ class PuzzleAudit:
 def audit_puzzle(source: str, path: str) -> PuzzleAudit:
     """Lint the puzzle with this source text. Runs as a pool task."""
     level = load_text(source, path)
-    spec = level.chair
+    spec = level.puzzle_spec
     assert spec is not None, "a puzzle has a `chair` key"
     if not (spec.par or spec.holds):
         happened = tr("puzzles.lint-undecided", file=quoted_file_arguments(level))
@@ -136,7 +136,7 @@ def find_skeleton_keys(audits: Sequence[tuple[str, PuzzleAudit]]) -> Iterator[Li
 
 def skipped_puzzle_rules(puzzle: Level) -> dict[str, str]:
     """Return, by rule name, why each rule that cannot be evaluated for this puzzle is skipped."""
-    spec = puzzle.chair
+    spec = puzzle.puzzle_spec
     assert spec is not None
     if not (spec.par or spec.holds):
         return dict.fromkeys(PUZZLE_RULES[1:], tr("lint.skip-no-claim"))

@@ -69,7 +69,7 @@ def run_break(options: argparse.Namespace) -> int:
     loads = options.user_strategies
     level = load_level(options)
     puzzle = _build_puzzle(options, level, loads)
-    search = _build_search(options, puzzle, level.chair)
+    search = _build_search(options, puzzle, level.puzzle_spec)
     file = _output_file(options, level)
     status = ProgressStatus()
     finished = False
@@ -82,7 +82,7 @@ def run_break(options: argparse.Namespace) -> int:
     if options.json:
         print_json({**_search_json(puzzle, search), "interrupted": not finished, "broken": broken})
     else:
-        print("\n".join((_claim_line(puzzle, options.claim, level.chair), *_result_lines(search, broken))))
+        print("\n".join((_claim_line(puzzle, options.claim, level.puzzle_spec), *_result_lines(search, broken))))
     if not finished:
         return EXIT_INTERRUPTED
     if broken is not None:

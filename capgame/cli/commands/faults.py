@@ -45,7 +45,7 @@ def _fault_json(spec: FaultSpec) -> dict[str, object]:
         "may_flap": spec.may_flap,
         "lasts": spec.lasts,
         "workers": spec.workers,
-        "defies": spec.defies or None,
+        "defies": spec.violated_assumption or None,
     }
 
 
@@ -67,7 +67,7 @@ def _print_fault(spec: FaultSpec) -> None:
     ]
     pager = describe_fault(Fault(0, spec.word, spec.example))
     rows += [(tr("cli.head-pager"), pager), (tr("cli.head-beside"), ", ".join(_allowed_keys(spec)))]
-    rows += [(tr("cli.head-defies"), spec.defies)] if spec.defies else []
+    rows += [(tr("cli.head-defies"), spec.violated_assumption)] if spec.violated_assumption else []
     print_table((spec.word, ""), rows)
     if spec.options:
         print()

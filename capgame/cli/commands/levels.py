@@ -203,7 +203,7 @@ def _level_json(level: Level, packs: Sequence[Pack] = ()) -> dict[str, object]:
 
 def _puzzle_json(level: Level) -> dict[str, object]:
     """Return a level's JSON with the extra fields of a puzzle for `capgame break`."""
-    if (spec := level.chair) is None:
+    if (spec := level.puzzle_spec) is None:
         return _level_json(level)
     return {**_level_json(level), "claim": spec.claim, "par": spec.par or None, "holds": spec.holds or None}
 

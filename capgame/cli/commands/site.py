@@ -48,7 +48,7 @@ def run_site(options: argparse.Namespace) -> int:
         size = write_site(folder, title, levels, runtime, print_error, packs)
     except OSError as error:
         raise CapgameError(sanitize(f"{error.filename or folder}: {error.strerror or error}")) from None
-    links = [ShareLink(puzzle=level.id) if level.chair else ShareLink(level=level_key(level)) for level in levels]
+    links = [ShareLink(puzzle=level.id) if level.puzzle_spec else ShareLink(level=level_key(level)) for level in levels]
     print(sanitize(tr("site.written", folder=folder, megabytes=size / 1e6)))
     python = "python" if sys.platform == "win32" else "python3"
     print(sanitize(f"  {python} -m http.server --bind 127.0.0.1 --directory {shell.quote(str(folder))}"))

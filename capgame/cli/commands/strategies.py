@@ -77,7 +77,7 @@ def _knob_json(knob: Knob) -> dict[str, object]:
         "live": knob.live,
         "needs": knob.needs or None,
         "help": knob.help,
-        "risks": {value: {"text": risk.text, "sin": risk.sin.value} for value, risk in knob.risks.items()},
+        "risks": {value: {"text": risk.text, "sin": risk.failure_mode.value} for value, risk in knob.risks.items()},
     }
 
 

@@ -136,8 +136,8 @@ def level_texts(level: Level) -> Iterator[tuple[str, str]]:
     """Yield (location, text) for a level's translatable texts. Its sources are paper titles and are not translated."""
     source = level.written or level
     yield from (("title", level.title), ("teaches", level.teaches), ("story", level.story))
-    if level.chair is not None:
-        yield from (("claim", level.chair.claim), ("afterwards", level.chair.afterwards))
+    if level.puzzle_spec is not None:
+        yield from (("claim", level.puzzle_spec.claim), ("afterwards", level.puzzle_spec.afterwards))
     pages = [*(fault.say for fault in source.faults if fault.say), *(page.say for page in source.pages)]
     yield from ((f"page-{number}", text) for number, text in enumerate(pages, 1))
     if level.show and level.show.calm_page:

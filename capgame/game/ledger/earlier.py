@@ -64,7 +64,7 @@ class EarlierHarms:
     """The harms that were seen before copies were wiped or discarded. Updates are given by id."""
 
     diverged: set[int] = field(default_factory=set)  # only some sides of a lasting fork had them
-    rivalled: set[int] = field(default_factory=set)  # the writes of either side of a split brain
+    split_brain_writes: set[int] = field(default_factory=set)  # the writes of either side of a split brain
     surplus: dict[tuple[str, AnomalyKind], list[Surplus]] = field(default_factory=dict)  # by key and kind
     applied: set[int] = field(default_factory=set)  # seen in a copy of an account that had been overdrawn
     discarded: set[int] = field(default_factory=set)  # a leader lacked them, and had another update of their item
@@ -83,12 +83,12 @@ def as_earlier_divergence(reader: CopyReader, ending: FinalState, anomaly: Anoma
     A lost write of a replaced leader is a `diverged-write` only. So is one of the other side, whichever side prevails.
     """
     op = ending.blamed_by(anomaly)
-    if op.id not in earlier.diverged and op.id not in earlier.rivalled:
+    if op.id not in earlier.diverged and op.id not in earlier.split_brain_writes:
         return anomaly
     if anomaly.kind is AnomalyKind.DIVERGED_WRITE or not reader.is_missing(anomaly, op):
         return anomaly
     message = tr("ledger.forked-then-lost", update=reader.describe(op))
     divergence = replace(make_anomaly(AnomalyKind.DIVERGED_WRITE, message, op, at=ending.at), key=anomaly.key)
-    if op.id in earlier.rivalled:
+    if op.id in earlier.split_brain_writes:
         return divergence
     return replace(anomaly, also=(*anomaly.also, divergence))

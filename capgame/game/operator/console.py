@@ -54,7 +54,7 @@ class MoveRecord:
     move: Move
     fate: MoveStatus = MoveStatus.PENDING
     why: str = ""  # the reason, if it was refused or failed
-    too_dear: bool = False  # it was refused for lack of attention
+    lacked_attention: bool = False  # it was refused for lack of attention
 
     @property
     def due(self) -> int:
@@ -162,7 +162,7 @@ class Operator:
             return describe_unsupported_verb(self.config.parts, move.verb)
         if why := self.too_soon(now) or self.outside_window(move.verb, now):
             return why
-        return self._why_pointless(move) or self.moot(move) or self.too_late(move, now)
+        return self._why_pointless(move) or self.why_no_effect(move) or self.too_late(move, now)
 
     def times_for(self, verb: Verb, now: int) -> range:
         """Return the times from `now` on at which a verb is neither outside its window nor too late."""
@@ -202,7 +202,7 @@ class Operator:
             return tr("console.no-fog")
         return next(filter(None, (why_inapplicable(self.config, move.verb, name) for name in move.args)), "")
 
-    def moot(self, move: Move) -> str:
+    def why_no_effect(self, move: Move) -> str:
         """Return why the move would change nothing, or an empty string.
 
         A pending move on the same subject counts as done. If only the machines know the answer and the console cannot
@@ -220,7 +220,7 @@ class Operator:
             has_fog(self.config) or has_hidden_fault or self.effects.out_of_reach(move)
         ):
             return ""
-        return tr_reason(self.effects.moot(move) or "")
+        return tr_reason(self.effects.why_no_effect(move) or "")
 
     def _describe_unaffordable(self, move: Move, now: int) -> str:
         """Say that there is too little attention for the move, and when there will be enough."""
@@ -238,7 +238,7 @@ class Operator:
         record.fate = MoveStatus.FAILED if why else MoveStatus.DONE
         record.why = why
         if why and self.config.level.moves.refund:
-            self.attention = self.attention.give_back(move.cost, self._timeline.now)
+            self.attention = self.attention.refunded(move.cost, self._timeline.now)
         self._timeline.record(f"move {'refused' if why else 'done'} {move.text}")
         self.announce(move.text, why)
 

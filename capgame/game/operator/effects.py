@@ -1,8 +1,8 @@
 """Applies moves to the cluster when they fall due.
 
 1. The console must reach the machines that a move names; for a move that works by consensus, at least one of them.
-2. A move that would change nothing (`moot`) is refused. This is checked before payment and again when the move is due,
-   because the state may have changed in between.
+2. A move that would change nothing (`why_no_effect`) is refused. This is checked before payment and again when the move
+   is due, because the state may have changed in between.
 3. What each kind of move does is in `handlers.py`.
 """
 
@@ -26,7 +26,7 @@ class MoveEffects(MoveContext):
 
     def carry_out(self, move: Move) -> str | None:
         """Apply a move. Return the reason if it fails, else None."""
-        if why := self.out_of_reach(move) or self.moot(move):
+        if why := self.out_of_reach(move) or self.why_no_effect(move):
             return why
         if move.row.protocol and not self.supporting(move.verb):
             return describe_unsupported_verb((service.config for service in self.services), move.verb)
@@ -36,7 +36,7 @@ class MoveEffects(MoveContext):
         """Return the pager text for a move that has just been applied."""
         return HANDLERS[move.verb].report(self, move)
 
-    def moot(self, move: Move) -> str | None:
+    def why_no_effect(self, move: Move) -> str | None:
         """Return why the move would change nothing now. None means that it would, or that this is not known yet."""
         return HANDLERS[move.verb].noop_reason(self, move)
 

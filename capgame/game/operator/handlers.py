@@ -31,7 +31,7 @@ class MoveContext:
 
     services: Sequence[Service]
     nemesis: Nemesis
-    looks: dict[str, int] = field(default_factory=dict)  # node -> when it was last probed
+    probed_at: dict[str, int] = field(default_factory=dict)  # node -> when it was last probed
     set_by: dict[str, int] = field(default_factory=dict)  # node -> microseconds that its last clock reset added
     refunded: list[int] = field(default_factory=list)  # how many refunds each `refund` move sent
 
@@ -60,7 +60,7 @@ class MoveHandler(ABC):
     def noop_reason(self, context: MoveContext, move: Move) -> str | None:
         """Return why the move would change nothing now, or None. By default, the supporting strategies decide."""
         services = context.supporting(move.verb)
-        reasons = [service.config.strategy.moot(service.cluster, move.verb, move.args) for service in services]
+        reasons = [service.config.strategy.why_no_effect(service.cluster, move.verb, move.args) for service in services]
         return combine_refusals(reasons) if reasons else None
 
     @abstractmethod
@@ -219,7 +219,7 @@ class ClockHandler(MoveHandler):
         (node,) = move.args
         clock = context.machine(node).clock
         before = clock.wall
-        clock.set_right()
+        clock.reset_wall_clock()
         context.set_by[node] = clock.wall - before
 
     def report(self, context: MoveContext, move: Move) -> str:
@@ -233,7 +233,7 @@ class ProbeHandler(MoveHandler):
 
     def apply(self, context: MoveContext, move: Move) -> None:
         (node,) = move.args
-        context.looks[node] = context.services[0].timeline.now
+        context.probed_at[node] = context.services[0].timeline.now
         for service in context.services:
             service.probe(node, context.nemesis.active)
 

@@ -29,7 +29,7 @@ ROBUST_NIGHTS_MIN = 3  # a script that works on this many nights does not rely o
 
 def check_scored(level: Level) -> None:
     """Raise BadInput for a puzzle with neither `par` nor `holds`, since there would be no price to beat."""
-    if level.chair is not None and not (level.chair.par or level.chair.holds):
+    if level.puzzle_spec is not None and not (level.puzzle_spec.par or level.puzzle_spec.holds):
         advice = tr("puzzles.unscored-advice")
         raise BadInput(Problem("chair", level.id, tr("puzzles.unscored"), advice))
 
@@ -64,7 +64,7 @@ class PuzzleAttempt:
 
     @property
     def spec(self) -> PuzzleSpec:
-        spec = self.puzzle.level.chair
+        spec = self.puzzle.level.puzzle_spec
         assert spec is not None, "only a level with a `chair` key can be attempted"
         return spec
 

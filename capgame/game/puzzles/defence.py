@@ -57,7 +57,7 @@ def _defence_from_raw_faults(puzzle: Level, faults: Any, name: str) -> Level:
     from capgame.levels.yaml.writer import InlineMapping
 
     offer = puzzle.offers[0].name
-    chair = {key: value for key, value in raw_section(puzzle, "chair").items() if key in ("claim", "words", "breaks")}
+    spec = {key: value for key, value in raw_section(puzzle, "chair").items() if key in ("claim", "words", "breaks")}
     keys = {
         "id": f"{puzzle.id}{ATTACKED_ID_SUFFIX}",
         "strategies": {offer: InlineMapping(raw_section(puzzle, "strategies")[offer])},
@@ -65,7 +65,7 @@ def _defence_from_raw_faults(puzzle: Level, faults: Any, name: str) -> Level:
         "moves": InlineMapping(_moves_section(puzzle)),
         "score": InlineMapping(_score_section(puzzle)),
         "hints": None,  # they are for the attacker
-        "chair": chair,
+        "chair": spec,
     }
     return without_answers(load_text(replace_keys(puzzle.source, keys), name))  # an attack is made to be sent
 
@@ -90,7 +90,7 @@ def _score_section(puzzle: Level) -> dict[str, Any]:
 
 
 def _correctness_keys(puzzle: Level) -> dict[str, Any]:
-    breaks = puzzle.chair.breaks if puzzle.chair else ()
+    breaks = puzzle.puzzle_spec.breaks if puzzle.puzzle_spec else ()
     if not breaks:
         return {"truth": "99.99%"}
     contracts = [name for name in breaks if name in CONTRACTS]
@@ -103,14 +103,14 @@ def _correctness_keys(puzzle: Level) -> dict[str, Any]:
 
 
 def _forbidden_anomalies(level: Level) -> frozenset[AnomalyKind]:
-    return claim_forbidding(level.chair.breaks if level.chair else ()).live
+    return claim_forbidding(level.puzzle_spec.breaks if level.puzzle_spec else ()).live
 
 
 def attack_price(attacked: Level) -> int | None:
     """Return the price of the attack's script, or None if the puzzle's menu does not allow it."""
-    assert attacked.chair is not None, "an attack keeps its puzzle's `chair` key"
+    assert attacked.puzzle_spec is not None, "an attack keeps its puzzle's `chair` key"
     try:
-        return script_price(attacked.faults, attacked.chair.words, build_topology(attacked))
+        return script_price(attacked.faults, attacked.puzzle_spec.words, build_topology(attacked))
     except BadInput:
         return None
 

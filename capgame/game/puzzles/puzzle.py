@@ -77,7 +77,7 @@ def build_puzzle(
     `strategy` is an offer or any strategy id, and `knobs` may set any of its knobs. `claims` names contracts, anomalies
     or `ANY_CLAIM`; it defaults to the level's claim, or else the strategy's.
     """
-    spec = level.chair
+    spec = level.puzzle_spec
     if spec is None or strategy or knobs:
         level = _prepare_level(level, strategy, knobs or {})
     menu = spec.words if spec is not None else DEFAULT_FAULT_MENU
@@ -130,7 +130,9 @@ def _assumptions_broken_by(fault: Fault) -> tuple[str, ...]:
 
 def _prepare_level(level: Level, strategy: str, knobs: Mapping[str, str]) -> Level:
     """Return the level with only this offer, and without faults, moves and plays."""
-    duration_us = level.duration_us if level.chair is not None else min(level.duration_us, DEFAULT_DURATION_MAX_US)
+    duration_us = (
+        level.duration_us if level.puzzle_spec is not None else min(level.duration_us, DEFAULT_DURATION_MAX_US)
+    )
     removed_keys = ("causes", "faults", "pages", "forecast", "moves", "plan", "plays", "lesson", "debrief", "chair")
     keys = {**dict.fromkeys(removed_keys), "duration": format_duration(duration_us)}
     if level.placement is not None:

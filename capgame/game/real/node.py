@@ -51,7 +51,7 @@ class ServerNode(Strategy):
         self._status = servers.initial_status(self.name, boot)
         self.watched_keys = WatchedKeys()
         self.wiped = boot > 1 and "formatted" not in self.disk
-        self.disk.lay_down("formatted", True)
+        self.disk.preload("formatted", True)
 
     async def main(self) -> None:
         self.update(self._status)
@@ -59,7 +59,7 @@ class ServerNode(Strategy):
     def update(self, status: NodeStatus) -> None:
         """Record what the server has reported about itself."""
         self._status = status
-        if status.leads and status.epoch != self.office.epoch:
+        if status.leads and status.epoch != self.latest_leader_term.epoch:
             self.take_lead(status.epoch)
 
     def view(self) -> NodeStatus:
@@ -109,9 +109,9 @@ def real_strategy(simulated: type[Strategy], servers: Servers, backend: Backend)
         "verbs": tuple(verb for verb in simulated.verbs if verb in backend.verbs),
         "knobs": {name: backend.narrow(knob) for name, knob in simulated.knobs.items()},
         "inspector_class": ServerInspector,
-        "staff": staticmethod(lambda machine, cluster, boot: ServerNode(machine, cluster, boot, servers)),
+        "create_node": staticmethod(lambda machine, cluster, boot: ServerNode(machine, cluster, boot, servers)),
         "operate": staticmethod(operate),
-        "moot": staticmethod(_noop_reason),
+        "why_no_effect": staticmethod(_noop_reason),
         # These inspect simulated nodes; the base class's versions say that nothing is known.
         **{hook: vars(Strategy)[hook] for hook in ("move_outcome", "repair_goal", "repair_left")},
     }

@@ -33,7 +33,7 @@ class ResendRecorder:
             if judge.model == "linearizable":
                 judge.replace_checker(CasRegisterChecker(judge.explain))  # it allows repeated values
             else:
-                judge.replace_checker(IgnoringResentValues(service.workload.referee(judge.model, judge.explain)))
+                judge.replace_checker(IgnoringResentValues(service.workload.online_checker(judge.model, judge.explain)))
 
     def sending(self, write: Write) -> None:
         """Note that a server is about to receive the write."""

@@ -190,7 +190,7 @@ class ServerCluster:
         except RequestError as error:
             why = str(error)
         notice = tr("real.move-failed", move=f"{verb} {node.name}", why=tr_reason(why))
-        self.timeline.post(self.timeline.world, partial(node.tell_console, notice))
+        self.timeline.post(self.timeline.world, partial(node.report_to_console, notice))
 
     def end_shift(self) -> None:
         """Stop measuring lag, and let replicas catch up without the level's replication lag."""

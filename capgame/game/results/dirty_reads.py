@@ -91,7 +91,7 @@ class _KeyHistory:
                 yield anomaly, DirtyRead(self._history[reads[-1] - 1], shown[reads[-1]])
 
     def _wrong_without(self, dirty: Container[int]) -> set[int]:
-        checker = copy(self._service.workload).referee("linearizable")  # a workload remembers its last checker
+        checker = copy(self._service.workload).online_checker("linearizable")  # a workload remembers its last checker
         rest = (op for op in self._operations if op.id not in dirty)
         try:
             return {anomaly.operations[0] for anomaly in replay_anomalies(checker, rest, unlimited_budget())}
@@ -150,7 +150,7 @@ class _KeyHistory:
             return False
         if update.id in self._lost:
             return True
-        leaders = [reign.node for reign in self._service.cluster.takeovers if reign.at <= read.at]
+        leaders = [leadership.node for leadership in self._service.cluster.takeovers if leadership.at <= read.at]
         return self._probe.inspector.may_show_uncommitted(is_leader=leaders[-1:] == [read.node])
 
     def _commit_bounds(self) -> dict[int, int]:

@@ -76,7 +76,7 @@ def _waiting_everywhere(service: Service) -> set[int]:
 def _requests_can_heal(service: Service) -> bool:
     """Return whether a later request might make up for a lost update, as a cancellation or a newer write can."""
     workload = service.workload
-    if service.cluster.reigns and workload.reader.overwrites:  # a leader's log still lacks an overwritten write
+    if service.cluster.leaderships and workload.reader.overwrites:  # a leader's log still lacks an overwritten write
         return False
     if service.level.requests:
         return True

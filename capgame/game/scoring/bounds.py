@@ -165,7 +165,7 @@ class SegmentDemand:
     def _time_budget_us(self, kind: RequestClass) -> int:
         """Return the deadline minus the round trip to the resource; -1 if the resource is unreachable."""
         group, _, deadline_us = kind
-        trips = [self.reach.errand_us(group, name) for name in self._resource]
+        trips = [self.reach.direct_rtt_us(group, name) for name in self._resource]
         return -1 if None in trips else deadline_us - sum(trip for trip in trips if trip is not None)
 
     def _quorum_trip_us(self, node: str) -> int:

@@ -68,7 +68,7 @@ class Meters:
         self.tally = tally
         self._weights = weights or {}
         self._rows: list[OperationCounts] = []
-        self.lengthen(duration_us)
+        self.extend_duration(duration_us)
         self._groups = {group: SlidingWindow(GROUP_WINDOW_US) for group in groups}
         self._uptime_burn, self._truth_burn = BurnRate(BURN_WINDOW_US), BurnRate(BURN_WINDOW_US)
         self._deadlines: list[tuple[int, int]] = []  # a heap of (deadline, operation id)
@@ -155,7 +155,7 @@ class Meters:
         """Return copies of the rows, one per virtual second of the shift, or only the first `most`."""
         return tuple(row.copy() for row in self._rows[:most])
 
-    def lengthen(self, duration_us: int) -> None:
+    def extend_duration(self, duration_us: int) -> None:
         self._rows += map(OperationCounts, range(len(self._rows), -(-duration_us // SECOND_US)))
 
     def totals(self) -> OperationCounts:

@@ -22,11 +22,11 @@ def create_checker(
 
     It also checks the weaker models whose anomalies have higher prices, and leaks if a contract forbids them.
     """
-    dearer = [workload.referee(weaker, context) for weaker in workload.dearer_models(model, prices)]
+    dearer = [workload.online_checker(weaker, context) for weaker in workload.dearer_models(model, prices)]
     unchecked = workload.anomalies - workload.possible_anomalies(model)
     needs_causal = "no-leaks" in contracts and AnomalyKind.LEAK in unchecked
-    causal = workload.referee("causal", context) if needs_causal else None
-    checker = workload.referee(model, context)  # last, because the workload remembers the model
+    causal = workload.online_checker("causal", context) if needs_causal else None
+    checker = workload.online_checker(model, context)  # last, because the workload remembers the model
     for weaker in dearer:
         checker = FallbackChecker(checker, weaker)
     return checker if causal is None else CombinedChecker(checker, causal, AnomalyKind.LEAK)

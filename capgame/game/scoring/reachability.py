@@ -42,7 +42,7 @@ class Reachability:
             self._trips[group, node] = self._client_trip(f"c:{group}", node)
         return self._trips[group, node]
 
-    def errand_us(self, group: str, name: str) -> int | None:
+    def direct_rtt_us(self, group: str, name: str) -> int | None:
         """Return the direct round-trip time from a client group to a machine that is not a replica, or None."""
         there, back = self._links.get((f"c:{group}", name)), self._links.get((name, f"c:{group}"))
         return None if there is None or back is None else there + back

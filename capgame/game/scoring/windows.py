@@ -65,13 +65,13 @@ class GroupWindow:
         return self.ok + self.late + self.refused + self.unanswered + self.wrong
 
     @property
-    def fallen(self) -> bool:
+    def is_outage(self) -> bool:
         """Whether fewer than half of a large enough sample were served, not counting shed requests."""
         decided = self.decided - self.reasons[SHED_REASON]
         return decided >= MIN_OUTAGE_SAMPLE and 2 * self.served < decided
 
     @property
-    def neglected(self) -> bool:
+    def is_degraded(self) -> bool:
         """Whether more than about a fifth of the operations were not served in time."""
         return self.late + self.refused + self.unanswered > self.ok // 4
 

@@ -49,7 +49,7 @@ def update_claims_in_file(path: Path, figures: Iterable[ClaimUpdate]) -> list[st
             messages.append(f"{format_position(str(path), claim.mark)}: {play}: {figure.claim.strip()}: {outcome}")
     file = EncodedText.of(data)
     if (text := edit_yaml(file.text, tree)) != file.text:
-        write_document(path, file.spelled(text))
+        write_document(path, file.encode(text))
     return messages
 
 

@@ -33,7 +33,7 @@ SYMBOLIC_TARGETS = ("leader", "primary", "majority", "halves")  # fault targets 
 class CursorHelp(NamedTuple):
     """The help text and completions for a cursor position."""
 
-    says: str = ""  # description of the key
+    description: str = ""  # description of the key
     words: tuple[str, ...] = ()  # completions, most likely first, including any trailing `: ` or space
     like: bool = False  # the completions are only examples; other values are valid too
 

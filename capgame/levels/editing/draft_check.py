@@ -20,7 +20,7 @@ class DraftProblem(NamedTuple):
     line: int
     column: int
     thing: str  # the key path, such as `faults[0].cut`
-    says: str  # the error message
+    message: str  # the error message
     advice: str = ""
 
 

@@ -51,7 +51,7 @@ class EncodedText:
             tuple(_LINE_END.findall(decoded)),
         )
 
-    def spelled(self, text: str) -> bytes:
+    def encode(self, text: str) -> bytes:
         """Return the bytes to save for an edited text."""
         restored = self._restore_line_ends(text).translate(_RESTORE_LINE_BREAKS)
         return self.mark + restored.encode(self.encoding_for(text), "replace")

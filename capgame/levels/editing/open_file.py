@@ -32,7 +32,7 @@ FileStamp = tuple[int, int, int]  # modification time, size and inode
 class OpenFile:
     """An open level file. `begins` is the initial text if the file does not exist yet.
 
-    `known` holds the bytes last read or saved, and `manuscript` their decoded text. Raises BadInput if the path exists
+    `known` holds the bytes last read or saved, and `content` their decoded text. Raises BadInput if the path exists
     but cannot be read.
     """
 
@@ -40,14 +40,14 @@ class OpenFile:
         self.path = path
         self._stamp = self._polled_stamp = _file_stamp(path)
         self.known = _read_whole_file(path) if self._stamp is not None else None  # None: no file yet
-        self.manuscript = EncodedText.of(begins.encode() if self.known is None else self.known)
+        self.content = EncodedText.of(begins.encode() if self.known is None else self.known)
         name = path_digest(path)
         self._draft_pattern = f"*.{name}*.yaml"
         self._draft_path = drafts / f"{path.stem[:50]}.{name}.{os.urandom(6).hex()}.yaml"
 
     def changed(self, text: str) -> bool:
         """Return whether `text` differs from the text last read or saved, or from the initial text."""
-        return text != self.manuscript.text
+        return text != self.content.text
 
     @property
     def why_not(self) -> str:
@@ -72,7 +72,7 @@ class OpenFile:
         """
         if reason := self.why_not:
             raise self._write_error(reason)
-        data = self.manuscript.spelled(text)
+        data = self.content.encode(text)
         external = self.foreign
         backup = None
         try:
@@ -90,7 +90,7 @@ class OpenFile:
     def _write_error(self, reason: str) -> BadInput:
         return BadInput(Problem("file", str(self.path), tr("loader.writable", why=reason), tr("loader.text-kept")))
 
-    def look(self) -> bytes | None:
+    def poll(self) -> bytes | None:
         """Poll the file. Return its bytes if another program has changed it and has stopped writing, otherwise None."""
         stamp = _file_stamp(self.path)
         steady = stamp == self._polled_stamp
@@ -104,9 +104,9 @@ class OpenFile:
 
     def take(self, data: bytes) -> str:
         """Accept `data` as the file's current content, and return its text."""
-        self.known, self.manuscript = data, EncodedText.of(data)
+        self.known, self.content = data, EncodedText.of(data)
         self._stamp = self._polled_stamp = _file_stamp(self.path)
-        return self.manuscript.text
+        return self.content.text
 
     def draft(self) -> str | None:
         """Return the newest draft of an earlier sitting that differs from the file, if any."""
@@ -133,7 +133,7 @@ class OpenFile:
         """Write `text` as the draft, or delete the draft if there are no unsaved changes. Raises OSError."""
         if self.changed(text):
             self._draft_path.parent.mkdir(parents=True, exist_ok=True)
-            write_atomically(self._draft_path, self.manuscript.spelled(text))
+            write_atomically(self._draft_path, self.content.encode(text))
         else:
             self.drop_draft()
 

@@ -243,30 +243,30 @@ class PuzzleSpec:
     ] = ""
 
 
-def check_puzzle_spec(chair: PuzzleSpec, info: ValidationInfo) -> PuzzleSpec:
+def check_puzzle_spec(spec: PuzzleSpec, info: ValidationInfo) -> PuzzleSpec:
     """Check that the scripts use only the menu's faults, that `par` is the script's price, and that `holds` excludes
     `par`.
     """
     notes = DiagnosticCollector()
-    if chair.par and chair.holds:
+    if spec.par and spec.holds:
         notes.note(None, Problem("", "", tr("loader.par-and-holds"), tr("loader.remove-one")))
-    price = _price_or_report(chair.script, "script", chair, info, notes)
-    if chair.script and price and price != chair.par:
+    price = _price_or_report(spec.script, "script", spec, info, notes)
+    if spec.script and price and price != spec.par:
         notes.within(".par").note(
-            None, Problem("", str(chair.par), tr("loader.script-cost"), tr("loader.write", example=price))
+            None, Problem("", str(spec.par), tr("loader.script-cost"), tr("loader.write", example=price))
         )
-    for name, script in chair.obvious:
-        _price_or_report(script, f"obvious.{name}", chair, info, notes)
+    for name, script in spec.obvious:
+        _price_or_report(script, f"obvious.{name}", spec, info, notes)
     notes.close()
-    return chair
+    return spec
 
 
 def _price_or_report(
-    script: tuple[Fault, ...], key: str, chair: PuzzleSpec, info: ValidationInfo, notes: DiagnosticCollector
+    script: tuple[Fault, ...], key: str, spec: PuzzleSpec, info: ValidationInfo, notes: DiagnosticCollector
 ) -> int:
     """Return the script's price, or record its problems and return 0."""
     try:
-        return script_price(script, chair.words, declared_names_in(info).topology)
+        return script_price(script, spec.words, declared_names_in(info).topology)
     except BadInput as error:
         for problem in error.problems:
             notes.within(f".{key}").note(None, replace(problem, thing=""))

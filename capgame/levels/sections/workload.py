@@ -135,7 +135,7 @@ def _parameters_of(workload: type[Workload]) -> tuple[WorkloadParameter, ...]:
         *(
             parameter
             for parameter in COMMON_PARAMETERS
-            if parameter is HOT_PARAMETER or parameter.name in workload.habits
+            if parameter is HOT_PARAMETER or parameter.name in workload.client_settings
         ),
     )
 

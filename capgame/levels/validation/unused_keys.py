@@ -216,7 +216,7 @@ def _unused_in_cluster(level: Level) -> Iterator[UnusedKey]:
         if not any(key in strategy.cluster_keys for strategy in offered):
             users = [name for name, strategy in STRATEGIES.items() if key in strategy.cluster_keys]
             yield UnusedKey(("cluster", key), tr("unused.strategy-key", strategies=join_names(users, "or")))
-    if not _has_queues(level) and level.chair is None:
+    if not _has_queues(level) and level.puzzle_spec is None:
         yield UnusedKey(("cluster", "queue"), tr("unused.without", key="cluster.capacity"))
     if not _has_locks(level):
         yield UnusedKey(("cluster", "resource"), tr("unused.resource"))

@@ -84,7 +84,7 @@ def _draw_mistakes(canvas: Canvas, y: int, mistakes: tuple[DraftProblem, ...], m
     palette = canvas.palette
     for index, mistake in enumerate(mistakes):
         meta: ClickTarget = ("line", f"{mistake.line}:{mistake.column}")
-        lines = wrap(with_advice(f"{mistake.thing} {mistake.says}", mistake.advice), canvas.width - 6, 3)
+        lines = wrap(with_advice(f"{mistake.thing} {mistake.message}", mistake.advice), canvas.width - 6, 3)
         if index and y + len(lines) > max_rows:
             canvas.put(6, y, tr("screens.and-more", count=len(mistakes) - index), palette.muted)
             return y + 2
@@ -208,10 +208,10 @@ def draw_editor_footer(width: int, footer: EditorFooter, state: RenderState) -> 
         colour = palette.text
     elif footer.mistake is not None:
         mistake = footer.mistake
-        text = with_advice(f"{mistake.thing} {mistake.says}", mistake.advice)
+        text = with_advice(f"{mistake.thing} {mistake.message}", mistake.advice)
         colour = palette.fault
     else:
-        text = footer.help.says
+        text = footer.help.description
         colour = palette.data
     completions = "" if footer.message else footer.help.words
     lines = wrap(text, width - 2, 1 if completions else 2)

@@ -4,7 +4,7 @@
 2. While it is below the budget, one point returns every `refill_us`, counted from when it stopped being full.
 3. It is spent when a move is accepted, and can be refunded if the move fails.
 
-`Attention` is immutable: `spend` and `give_back` return the next state, so views and replays can keep any state.
+`Attention` is immutable: `spend` and `refunded` return the next state, so views and replays can keep any state.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ class Attention:
         assert 0 <= cost <= current.have, (cost, current)
         return replace(current, have=current.have - cost)
 
-    def give_back(self, cost: int, now: int) -> Attention:
+    def refunded(self, cost: int, now: int) -> Attention:
         """Return the state after a refund of `cost`."""
         current = self.at(now)
         return replace(current, have=min(self.most, current.have + cost))

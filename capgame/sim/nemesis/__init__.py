@@ -8,8 +8,8 @@
 - `descriptions` and `diagnostics`: sentences about faults, and what a probe sees of them.
 - `swarm`: random scripts.
 
-A new kind of fault is a member of `FaultKind` and a row in `kinds.FAULTS`, whose `weigh` function sets a machine's
-state while the fault lasts. Only a fault with an action at its start or end, such as a crash, also needs code in
-`machine_faults`, or in `runner` if it affects links. This package imports no moves, strategies or levels; the session
-passes in `attempt` to reach a strategy.
+A new kind of fault is a member of `FaultKind` and a row in `kinds.FAULTS`, whose `apply_to_machine` function sets a
+machine's state while the fault lasts. Only a fault with an action at its start or end, such as a crash, also needs code
+in `machine_faults`, or in `runner` if it affects links. This package imports no moves, strategies or levels; the
+session passes in `attempt` to reach a strategy.
 """

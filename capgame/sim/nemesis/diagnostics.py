@@ -24,7 +24,7 @@ class DegradedLinks(NamedTuple):
     """A group of one machine's links that are degraded in the same way."""
 
     clause: str  # a clause with the measurements
-    briefly: str  # the same clause without them
+    short_clause: str  # the same clause without them
     reading: tuple[int, str]  # (start time, measurements); identifies a finding across probes
     to_customers: bool
 
@@ -129,7 +129,7 @@ def _group_degraded_links(
         degraded.append(
             DegradedLinks(
                 clause=tr(message_id, peers=peers, count=len(trips), figures=figures),
-                briefly=tr(repeat_id, peers=peers, count=len(trips)),
+                short_clause=tr(repeat_id, peers=peers, count=len(trips)),
                 reading=(max(began[peer] for peer in trips), figures),
                 to_customers=any(peer.startswith(CLIENT_PREFIX) for peer in trips),
             )

@@ -6,8 +6,8 @@
    must not reveal what will happen or to which node.
 3. When faults of one kind overlap on a target, delays, offsets and drifts add up, losses combine, slowdowns multiply,
    and the lowest bandwidth applies. A disk is full, or loses syncs, while any fault makes it so.
-4. `defies` names the common assumption that a fault violates. Random testing uses such a fault only if the strategy's
-   guarantee does not rely on that assumption.
+4. `violated_assumption` names the common assumption that a fault violates. Random testing uses such a fault only if the
+   strategy's guarantee does not rely on that assumption.
 5. Other code asks a fault what it does (`Fault.cuts_links`, `ActiveFault.stopped_nodes`), and the answers come from
    this table. The pager, fog and the debrief treat any kind that sets `stops`, for example, as stopping its nodes.
 """
@@ -128,9 +128,11 @@ class FaultSpec:
     may_flap: bool = False
     lasts: bool = True  # it has a duration, so `for` is allowed
     workers: bool = False  # `holder` is a valid target
-    defies: str = ""  # the assumption that it violates, as text; see rule 4
+    violated_assumption: str = ""  # the assumption that it violates, as text; see rule 4
     explains_anomalies: bool = False  # those of its machine: "n3 had been paused"
-    weigh: ApplyFaults | None = None  # sets a machine's state from all active faults of this kind; see `ApplyFaults`
+    apply_to_machine: ApplyFaults | None = (
+        None  # sets a machine's state from all active faults of this kind; see `ApplyFaults`
+    )
     stops: bool = False  # its machines do not run while it lasts; a restart ends it
     crashes: bool = False  # its machines also lose their memory
     slows: bool = False  # its machines take longer for each piece of work
@@ -265,7 +267,9 @@ FAULTS: dict[str, FaultSpec] = {
             ),
             needs_one=True,
             explains_anomalies=True,
-            weigh=lambda machine, faults: machine.slow(prod(fault.amount("factor") or 1 for fault in faults)),
+            apply_to_machine=lambda machine, faults: machine.slow(
+                prod(fault.amount("factor") or 1 for fault in faults)
+            ),
         ),
         FaultSpec(
             FaultKind.CLOCK,
@@ -298,9 +302,9 @@ FAULTS: dict[str, FaultSpec] = {
                 ),
             ),
             needs_one=True,
-            defies=tr_lazy("faults.clock-defies"),
+            violated_assumption=tr_lazy("faults.clock-defies"),
             explains_anomalies=True,
-            weigh=_apply_clock_faults,
+            apply_to_machine=_apply_clock_faults,
         ),
         FaultSpec(
             FaultKind.DISK_FULL,
@@ -312,7 +316,7 @@ FAULTS: dict[str, FaultSpec] = {
             drawn_as=FaultStyle.DISK,
             harms_disk=True,
             explains_anomalies=True,
-            weigh=lambda machine, faults: machine.set_disk_full(bool(faults)),
+            apply_to_machine=lambda machine, faults: machine.set_disk_full(bool(faults)),
         ),
         FaultSpec(
             FaultKind.LOSE_SYNC,
@@ -324,8 +328,8 @@ FAULTS: dict[str, FaultSpec] = {
             drawn_as=FaultStyle.DISK,
             harms_disk=True,
             delays=False,
-            defies=tr_lazy("faults.lose-sync-defies"),
-            weigh=lambda machine, faults: machine.set_disk_lies(bool(faults)),
+            violated_assumption=tr_lazy("faults.lose-sync-defies"),
+            apply_to_machine=lambda machine, faults: machine.set_disk_lies(bool(faults)),
         ),
         FaultSpec(
             FaultKind.LOAD,
@@ -360,7 +364,7 @@ FAULTS: dict[str, FaultSpec] = {
             symptom=tr_lazy("faults.stale-plan-symptom"),
             drawn_as=FaultStyle.ORDER,
             lasts=False,
-            defies=tr_lazy("faults.stale-plan-defies"),
+            violated_assumption=tr_lazy("faults.stale-plan-defies"),
         ),
         FaultSpec(
             FaultKind.LOSE,

@@ -2,7 +2,7 @@
 
 1. A machine stays crashed or paused while any such fault is active on it. Only a restart ends that early, because it
    replaces the process.
-2. Speed, disk and clock are recomputed from all active faults at every start and end (`FaultSpec.weigh`).
+2. Speed, disk and clock are recomputed from all active faults at every start and end (`FaultSpec.apply_to_machine`).
 3. A clock jump is reverted when its fault ends, unless the clock has been reset since.
 4. Lock workers can only crash or pause. They have no disk, capacity or clock.
 """
@@ -123,7 +123,7 @@ class MachineFaults:
                 self.over(lifted_entry.fault)
 
     def _recompute_state(self, kind: str, name: str) -> None:
-        weigh = FAULTS[kind].weigh
+        weigh = FAULTS[kind].apply_to_machine
         if weigh is not None:
             weigh(self.cluster.machines[name], self._faults_on(kind, name))
 

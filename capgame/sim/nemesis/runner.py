@@ -123,7 +123,7 @@ class Nemesis:
     cluster: Cluster
     topology: Topology
     faults: Sequence[Fault]
-    whois: ResolveRole  # resolves a role, such as `leader`, when a fault starts
+    resolve_role: ResolveRole  # resolves a role, such as `leader`, when a fault starts
     announce: Callable[[FaultTransition, ActiveFault, str], None] = lambda *_: None
     attempt: AttemptStrategyFault = lambda word, target: Reason(ReasonCode.UNKNOWN_FAULT, kind=word, target=target)
     workers: Mapping[str, FaultTarget] = field(default_factory=dict)  # the lock workers, by name
@@ -263,7 +263,7 @@ class Nemesis:
 
     def _start_machine_fault(self, active: ActiveFault) -> None:
         fault = active.fault
-        active.machines = resolve_machines(parse_machines(fault.target, fault.word), self.topology, self.whois)
+        active.machines = resolve_machines(parse_machines(fault.target, fault.word), self.topology, self.resolve_role)
         active.target = " ".join(active.machines) or NOBODY
         for name in active.machines:
             self._machine_faults.begin(fault, name)
@@ -315,7 +315,7 @@ class Nemesis:
         assert isinstance(chosen, SymmetricCut | OneWayCut), "binding placeholders keeps the type of a link"
         active.shape, active.pairs = classify_cut(chosen, self.topology), resolve_links(chosen, self.topology)
         active.target = format_link(chosen) if has_placeholders(link) else fault.target
-        self.cluster.network.disturb(list(active.pairs), _link_effects(fault))
+        self.cluster.network.impair(list(active.pairs), _link_effects(fault))
         self._record_transition("begins", active, f"{fault.word} {fault.target}")
 
     def _start_cut(self, active: ActiveFault, cut: Cut) -> None:
@@ -342,7 +342,7 @@ class Nemesis:
     def _bind_placeholders(self, active: ActiveFault, cut: Cut) -> Cut:
         """Return the cut with machines chosen for its placeholders, and record it as the fault's target."""
         draw = self.cluster.timeline.streams.draw(f"nemesis/{len(self.begun) + self._skipped}")
-        chosen = bind_placeholders(cut, self.topology, self.whois, draw)
+        chosen = bind_placeholders(cut, self.topology, self.resolve_role, draw)
         active.target = format_cut(chosen)
         return chosen
 

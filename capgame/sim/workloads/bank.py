@@ -82,7 +82,7 @@ class BankWorkload(Workload):
         super().__init__(demand)
         self._accounts: int = demand.parameters["accounts"]
         self._amount_range: tuple[int, int] = demand.parameters["sums"]
-        self.stocks = tuple(f"{self.letter}{account}" for account in range(self._accounts))
+        self.stocks = tuple(f"{self.key_prefix}{account}" for account in range(self._accounts))
         self.sequential = Bank(demand.parameters["opening"])
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
@@ -94,9 +94,9 @@ class BankWorkload(Workload):
         if arrival.f != TRANSFER:
             return key, amount
         other = (arrival.draw ^ arrival.more) * self._accounts >> 32
-        return key, (f"{self.letter}{other}", amount)
+        return key, (f"{self.key_prefix}{other}", amount)
 
-    def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+    def online_checker(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         """Build the online checker of accounts for a consistency model."""
         from capgame.checkers.numeric import bank, repeats  # imported late: a run needs only its own checker
 

@@ -2,8 +2,8 @@
 
 1. `question` chooses a key and an argument from the arrival's own random numbers and from earlier acknowledgements. It
    draws no random numbers itself.
-2. The checker from `referee` reports answers that the model forbids, as they complete. `finish` reports acknowledged
-   data that is missing at the end, and replicas that disagree.
+2. The checker from `online_checker` reports answers that the model forbids, as they complete. `finish` reports
+   acknowledged data that is missing at the end, and replicas that disagree.
 """
 
 from __future__ import annotations
@@ -103,12 +103,16 @@ class Workload:
     operations: ClassVar[Mapping[str, str]]  # name -> description; `READ_OPERATIONS` change nothing
     arguments: ClassVar[Mapping[str, ArgumentKind]] = {}  # for the operations that take an argument
     nouns: ClassVar[Mapping[str, tuple[str, str]]] = {}  # singular and plural, if the name is not a noun
-    habits: ClassVar[tuple[str, ...]] = ("retry", "identity", "roaming")  # the client settings that a level may use
+    client_settings: ClassVar[tuple[str, ...]] = (
+        "retry",
+        "identity",
+        "roaming",
+    )  # the client settings that a level may use
     parameters: ClassVar[tuple[WorkloadParameter, ...]] = ()
     models: ClassVar[tuple[str, ...]] = ("invariant",)  # the models that it can check, default first
     final: ClassVar[str] = "read"  # the operation with which the settle phase reads each key
     final_rounds: ClassVar[int] = 1  # consecutive rounds that must agree; sums can match by chance
-    letter: ClassVar[str] = "k"  # the prefix of its keys
+    key_prefix: ClassVar[str] = "k"  # the prefix of its keys
     anomalies: ClassVar[frozenset[AnomalyKind]] = frozenset()  # its own kinds, beyond those common to all objects
     # the kinds that its real-time checker reports for answers which only a weaker model's checker catches
     weaker_anomalies: ClassVar[frozenset[AnomalyKind]] = frozenset()
@@ -222,7 +226,7 @@ class Workload:
     def forget(self, reservation: Operation) -> None:
         """Keep later requests from depending on an update that the operator is refunding."""
 
-    def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+    def online_checker(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         """Return an online checker for one of `models`."""
         raise NotImplementedError
 
@@ -231,7 +235,7 @@ class Workload:
         return (op,)
 
     def checker_parameters(self, model: str) -> dict[str, Any]:
-        """Return what `capgame check` needs besides the level's parameters to judge a history as `referee` did."""
+        """Return what `capgame check` needs besides the level's parameters to judge a history as the run did."""
         return {}
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
@@ -269,7 +273,7 @@ class Workload:
         count, groups = self.demand.parameters[self.words.keys], self.demand.groups
         shared = not self.roaming or len(groups) > count
         numbers = range(count) if shared else range(groups.index(group), count, len(groups))
-        self._group_keys[group] = keys = tuple(f"{self.letter}{number}" for number in numbers)
+        self._group_keys[group] = keys = tuple(f"{self.key_prefix}{number}" for number in numbers)
         return keys
 
 

@@ -92,7 +92,7 @@ class CartWorkload(Workload):
         self._removed.add(chosen)
         return chosen
 
-    def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+    def online_checker(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         from capgame.checkers.sets import linearizable as sets
 
         return checker_for_model(model, sets.SetChecker(context), SetSessionChecker(CART_ADD, REMOVE), context)

@@ -47,7 +47,7 @@ class CounterWorkload(Workload):
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
         return self.pick(arrival.draw, group), None if arrival.f == COUNTER_READ else 1
 
-    def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+    def online_checker(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         """Build the online checker of counters for a consistency model."""
         from capgame.checkers.numeric import counter, repeats
 

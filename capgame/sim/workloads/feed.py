@@ -43,7 +43,7 @@ class FeedWorkload(Workload):
     )
     models = ("causal", "transactional-causal", "sessions", "eventual", "linearizable", "sequential")
     needs_order_search = True
-    letter = "u"
+    key_prefix = "u"
     anomalies = RegisterWorkload.anomalies
     weaker_anomalies = frozenset((AnomalyKind.LEAK,))
     words = WorkloadVocabulary(
@@ -85,9 +85,9 @@ class FeedWorkload(Workload):
         """Return the one user for whom this client writes."""
         groups = self.demand.groups
         group_users = range(groups.index(group) % self._users, self._users, len(groups))
-        return f"{self.letter}{group_users[process % len(group_users)]}"
+        return f"{self.key_prefix}{group_users[process % len(group_users)]}"
 
-    def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+    def online_checker(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         from capgame.checkers.registers.feeds import FeedChecker
 
         self._model = model

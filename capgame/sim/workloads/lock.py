@@ -31,13 +31,13 @@ class LockWorkload(Workload):
     wrong = tr_lazy("workloads.lock-wrong")
     operations = {WORK: tr_lazy("workloads.work")}
     nouns = {WORK: ("job", "jobs")}
-    habits = ()  # no client settings apply: a worker always retries with a new request, and never roams
+    client_settings = ()  # no client settings apply: a worker always retries with a new request, and never roams
     parameters = (
         WorkloadParameter("locks", "count", tr_lazy("workloads.locks")),
         WorkloadParameter("hold", "duration", tr_lazy("workloads.job-takes"), "150ms"),
     )
     final = ""  # there is no final read
-    letter = "l"
+    key_prefix = "l"
     takes_locks = True
     models = ("invariant", "linearizable")
     anomalies = frozenset((AnomalyKind.DOUBLE_EXECUTION,))
@@ -58,7 +58,7 @@ class LockWorkload(Workload):
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
         return self.pick(arrival.draw, group), None
 
-    def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+    def online_checker(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         from capgame.checkers.reservations.lock import LockChecker
 
         return LockStepsChecker(LockChecker(context, job_tokens=True, lease_rules=self._rules_under(model)))

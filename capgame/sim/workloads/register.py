@@ -87,7 +87,7 @@ class RegisterWorkload(Workload):
             return keys[-1 - age] if age < len(keys) else "f0"
         return keys[draw * len(keys) >> 32] if keys else "f0"
 
-    def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+    def online_checker(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         self._model = model
         self._checker = create_register_checker(model, context, plain=not self.expects(CAS), order=self.write_order)
         if model not in ("linearizable", "eventual") and self.expects(CAS):  # their checkers skip a key with a cas

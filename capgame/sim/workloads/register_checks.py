@@ -30,14 +30,14 @@ SETTLE_SEARCH_STEPS = 80_000  # search budget for the final sequential check: ab
 
 
 def final_register_anomalies(
-    ending: FinalState, model: str, referee: object, order: WriteOrder | None = None
+    ending: FinalState, model: str, checker: object, order: WriteOrder | None = None
 ) -> list[Anomaly]:
-    """Return the anomalies in the registers' final state. `referee` is the checker that was used during the run."""
+    """Return the anomalies in the registers' final state. `checker` is the checker that was used during the run."""
     lost = durability.lost_writes(ending)
     if lost and model not in TOTAL_ORDER_MODELS:
         lost = _definite_losses(lost, ending)
     diverged = durability.register_divergences(ending)  # writes that some replica still has, so none is also lost
-    return (_sequential_anomalies(ending, referee, order) if model == "sequential" else []) + lost + diverged
+    return (_sequential_anomalies(ending, checker, order) if model == "sequential" else []) + lost + diverged
 
 
 def _sequential_anomalies(final_state: FinalState, checker: object, order: WriteOrder | None) -> list[Anomaly]:

@@ -54,7 +54,7 @@ class TicketsWorkload(Workload):
         WorkloadParameter("events", "count", tr_lazy("workloads.events"), "1"),
     )
     final = LIST
-    letter = "e"
+    key_prefix = "e"
     models = OBJECT_MODELS
     needs_order_search = True
     anomalies = frozenset(
@@ -83,7 +83,7 @@ class TicketsWorkload(Workload):
         super().__init__(demand)
         self._events: int = demand.parameters["events"]
         self.seats: int = demand.parameters["seats"]
-        self.stocks = tuple(f"{self.letter}{event}" for event in range(self._events))
+        self.stocks = tuple(f"{self.key_prefix}{event}" for event in range(self._events))
         self.sequential = Tickets(self.seats)
         self._reservations: dict[
             tuple[int, str], deque[int]
@@ -108,7 +108,7 @@ class TicketsWorkload(Workload):
         if reservation.value in cancellable:
             cancellable.remove(reservation.value)
 
-    def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+    def online_checker(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         """Build the online checker of tickets for a consistency model."""
         from capgame.checkers.reservations import tickets
 

@@ -23,7 +23,7 @@ class ClockSkewGuard(NodeComponent):
 
     def __init__(self, node: Strategy) -> None:
         self.node = node
-        self.walls: dict[str, int] = {}  # peer -> its wall clock minus this machine's monotonic clock
+        self.wall_offsets: dict[str, int] = {}  # peer -> its wall clock minus this machine's monotonic clock
 
     async def compare(self) -> None:
         """Ask all peers for their time periodically, forever."""
@@ -32,7 +32,7 @@ class ClockSkewGuard(NodeComponent):
             await self.node.sleep(CLOCK_POLL_US)
 
     @on(TimeRequest)
-    def tell_time(self, source: str, ask: TimeRequest) -> None:
+    def on_time_request(self, source: str, ask: TimeRequest) -> None:
         self.node.send(source, TimeReply(ask.now, self.node.wall))
 
     @on(TimeReply)
@@ -40,7 +40,7 @@ class ClockSkewGuard(NodeComponent):
         """Estimate a peer's clock offset (Cristian 1989). A reply slower than `clock-bound` is ignored."""
         round_trip_us = self.node.now - reply.asked
         if round_trip_us <= self.node.knob(CLOCK_BOUND):
-            self.walls[source] = reply.wall + round_trip_us // 2 - self.node.now
+            self.wall_offsets[source] = reply.wall + round_trip_us // 2 - self.node.now
 
     @property
     def own_is_wrong(self) -> bool:
@@ -49,10 +49,10 @@ class ClockSkewGuard(NodeComponent):
 
     def time_of_day(self) -> int:
         """Return the median of the known wall clocks; with an even number, the earlier of the middle two."""
-        offsets = sorted((self.node.wall - self.node.now, *self.walls.values()))
+        offsets = sorted((self.node.wall - self.node.now, *self.wall_offsets.values()))
         return self.node.now + offsets[(len(offsets) - 1) // 2]
 
-    def believes(self, deltas: Sequence[Delta]) -> bool:
+    def is_within_bound(self, deltas: Sequence[Delta]) -> bool:
         """Return whether no version in `deltas` is more than `clock-bound` ahead of the reference time."""
         limit = self.time_of_day() + self.node.knob(CLOCK_BOUND)
         if all(delta.state.version.at <= limit for delta in deltas):

@@ -28,7 +28,7 @@ class CausalReplication(Gossiper):
         for key, stored in self.pending:
             self.node.spawn(self.hold_back, key, stored)
 
-    def concerning(self, peer: str, entries: tuple[DeltaEntry, ...]) -> tuple[Delta, ...]:
+    def deltas_for(self, peer: str, entries: tuple[DeltaEntry, ...]) -> tuple[Delta, ...]:
         region, owner_in = self.node.cluster.geography.nodes[peer], self.placement.owner_in
         if region == self.placement.region:
             return ()
@@ -37,15 +37,15 @@ class CausalReplication(Gossiper):
     @on(DeltaBatch)
     def on_batch(self, source: str, batch: DeltaBatch) -> None:
         """Accept a batch, unless it has a timestamp too far ahead. It then stays unacknowledged and is resent."""
-        if self.clocks.believes(batch.deltas):
+        if self.clocks.is_within_bound(batch.deltas):
             super().on_batch(source, batch)
 
-    def is_news(self, delta: Delta) -> bool:
-        return super().is_news(delta) and delta not in self.pending
+    def is_newer(self, delta: Delta) -> bool:
+        return super().is_newer(delta) and delta not in self.pending
 
     def take(self, deltas: tuple[Delta, ...], source: str) -> None:
         """Make each new version visible now, or once its dependencies are."""
-        for key, stored in filter(self.is_news, deltas):
+        for key, stored in filter(self.is_newer, deltas):
             if stored.needs:
                 self.keep_pending([*self.pending, (key, stored)])
                 self.node.spawn(self.hold_back, key, stored)
@@ -72,7 +72,7 @@ class CausalReplication(Gossiper):
         writes are published again, because some regions may not have received them.
         """
         owned = tuple(delta for delta in message.states if self.placement.here(delta.key) == self.node.name)
-        if self.clocks.believes(owned):
+        if self.clocks.is_within_bound(owned):
             for delta in owned:
                 key, stored = delta
                 if stored.version.node == self.node.name:

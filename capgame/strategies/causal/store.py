@@ -74,12 +74,12 @@ class CausalStore(KeyStates):
         self.disk["floor", key] = max(version, self.disk.get(("floor", key), MIN_TIMESTAMP))
 
     def merge(self, delta: Delta) -> bool:
-        if not self.is_news(delta):
+        if not self.is_newer(delta):
             return False
         self.show(delta.key, delta.state)
         return True
 
-    def is_news(self, delta: Delta) -> bool:
+    def is_newer(self, delta: Delta) -> bool:
         return not self.has_shown(delta.key, delta.state.version)
 
 

@@ -133,13 +133,13 @@ class Causal(GossipStrategy):
     paper = "Lloyd, Freedman, Kaminsky & Andersen 2011 (COPS); Kulkarni et al. 2014"
     promises = tr_lazy("strategies.causal-promises")
     fails = tr_lazy("strategies.causal-fails")
-    sin = FailureMode.WRONG
+    failure_mode = FailureMode.WRONG
     epoch_letter = "v"
     leaderless = True
     everywhere = True
     verbs = (MoveKind.REPAIR,)
     scenarios = (FuzzScenario({"dependency-wait": "300ms"}, ("cut",), ("route",)),)
-    flights: ClassVar[Mapping[type, str]] = {
+    message_styles: ClassVar[Mapping[type, str]] = {
         GossipAck: "ack",
         DependencyCheck: "ack",
         DependencyCheckReply: "ack",
@@ -182,8 +182,8 @@ class Causal(GossipStrategy):
         self.spawn(self.clocks.compare)
         await super().main()
 
-    def weighs(self, body: Any) -> int:
-        return self.request_cost(self.cluster.knobs) if type(body) in (Read, Write) else super().weighs(body)
+    def handling_cost(self, body: Any) -> int:
+        return self.request_cost(self.cluster.knobs) if type(body) in (Read, Write) else super().handling_cost(body)
 
     def copy_of(self, key: str) -> State:
         return self.store.stored(key).value
@@ -252,4 +252,4 @@ def _deltas_on_their_way(sender: Causal, receiver: Causal) -> tuple[Delta, ...]:
     ack = sender.gossip.acknowledged.get(receiver.name)
     if ack is not None and ack.upto > heard:
         return ()
-    return sender.gossip.concerning(receiver.name, sender.log.entries.slice(heard, len(sender.log)))
+    return sender.gossip.deltas_for(receiver.name, sender.log.entries.slice(heard, len(sender.log)))

@@ -5,8 +5,8 @@ Rules:
    tail.
 2. A new member may lack entries committed while it was joining. It is `fresh` until it reports that it has caught up,
    and a fresh member never becomes the head.
-3. A wiped node starts a new life. It cannot vote until a configuration agreed without it records that life, and it is
-   not a member until it has rejoined at the tail.
+3. A wiped node starts a new incarnation. It cannot vote until a configuration agreed without it records that
+   incarnation, and it is not a member until it has rejoined at the tail.
 """
 
 from __future__ import annotations
@@ -34,7 +34,9 @@ class ChainConfiguration(NamedTuple):
     chain: NodeNames
     wanted: NodeNames
     fresh: NodeNames = ()
-    lives: tuple[tuple[str, int], ...] = ()  # (node, life) for wiped nodes; all others are in life 0
+    incarnations: tuple[
+        tuple[str, int], ...
+    ] = ()  # (node, incarnation) for wiped nodes; all others are in incarnation 0
     order: int = 0
     voters: NodeNames = ()
 
@@ -49,10 +51,10 @@ class ChainConfiguration(NamedTuple):
     def tail(self) -> str:
         return self.chain[-1]
 
-    def life(self, name: str) -> int:
-        """Return the life in which the node is allowed to vote."""
-        lives = self.lives
-        return dict(lives).get(name, 0) if lives else 0
+    def incarnation_of(self, name: str) -> int:
+        """Return the incarnation in which the node is allowed to vote."""
+        incarnations = self.incarnations
+        return dict(incarnations).get(name, 0) if incarnations else 0
 
     def after(self, name: str) -> str | None:
         """Return the member's successor, or None for the tail."""
@@ -86,10 +88,18 @@ class ChainConfiguration(NamedTuple):
         fresh = tuple([name for name in self.fresh if name not in caught_up])
         return self._replace(fresh=fresh) if fresh != self.fresh else self
 
-    def reborn(self, lives: Mapping[str, int]) -> ChainConfiguration:
-        """Return a configuration that records the new lives of non-members, so that they can vote again."""
-        new_lives = {name: life for name, life in lives.items() if life != self.life(name) and name not in self.chain}
-        return self._replace(lives=tuple(sorted({**dict(self.lives), **new_lives}.items()))) if new_lives else self
+    def with_incarnations(self, incarnations: Mapping[str, int]) -> ChainConfiguration:
+        """Return a configuration that records the new incarnations of non-members, so that they can vote again."""
+        new_lives = {
+            name: incarnation
+            for name, incarnation in incarnations.items()
+            if incarnation != self.incarnation_of(name) and name not in self.chain
+        }
+        return (
+            self._replace(incarnations=tuple(sorted({**dict(self.incarnations), **new_lives}.items())))
+            if new_lives
+            else self
+        )
 
 
 def remove_unreachable(chain: NodeNames, trouble: Mapping[str, Collection[str]]) -> NodeNames:

@@ -29,11 +29,11 @@ class ChainFailureDetector(NodeComponent):
         self.node, self.register = node, register
         self.peers = node.peers
         self.beats: dict[str, ChainHeartbeat] = {}  # latest heartbeat from each peer
-        self.heard = dict.fromkeys(self.peers, node.now)  # when it arrived; initially the boot time
+        self.heard_at = dict.fromkeys(self.peers, node.now)  # when it arrived; initially the boot time
         # Latest echoed send time per voter. On the first boot all nodes share a configuration, which counts as a grant.
         self.granted = dict.fromkeys(node.members, node.now if node.boot == 1 else node.now - LEASE_US)
 
-    def beat(self, is_caught_up: bool) -> None:
+    def send_heartbeats(self, is_caught_up: bool) -> None:
         """Send a heartbeat to all peers, including whether this node has caught up."""
         node, register = self.node, self.register
         accepted = register.accepted.configuration.epoch
@@ -42,16 +42,16 @@ class ChainFailureDetector(NodeComponent):
         deaf = self.deaf(self.present())
         granted = tuple(echoes) if register.votes else ()
         beat = ChainHeartbeat(
-            register.epoch, node.now, granted, silent, deaf, register.life, register.is_open, is_caught_up
+            register.epoch, node.now, granted, silent, deaf, register.incarnation, register.is_open, is_caught_up
         )
         node.broadcast(beat, self.peers)
 
     @on(ChainHeartbeat)
-    def hear_beat(self, source: str, beat: ChainHeartbeat) -> None:
+    def on_heartbeat(self, source: str, beat: ChainHeartbeat) -> None:
         last = self.beats.get(source)
         if last is not None and beat.sent <= last.sent:
             return  # reordered or duplicated
-        self.beats[source], self.heard[source] = beat, self.node.now
+        self.beats[source], self.heard_at[source] = beat, self.node.now
         echo = dict(beat.echoes).get(self.node.name)
         if echo is not None and echo > self.granted[source]:
             self.granted[source] = echo
@@ -61,9 +61,9 @@ class ChainFailureDetector(NodeComponent):
     def silent(self) -> tuple[str, ...]:
         """Return the peers that have not been heard for the `detect` time."""
         since = self.node.now - (self.node.knob(DETECT) or DEFAULT_SILENCE_US)
-        if min(self.heard.values(), default=since) > since:
+        if min(self.heard_at.values(), default=since) > since:
             return ()  # fast path
-        return tuple([name for name, at in self.heard.items() if at <= since])
+        return tuple([name for name, at in self.heard_at.items() if at <= since])
 
     def deaf(self, present: dict[str, ChainHeartbeat]) -> tuple[str, ...]:
         """Return the peers that report not hearing this node."""

@@ -25,7 +25,7 @@ class ChainExtension(NodeComponent):
         self.state_epoch = 0  # the epoch in which it copied the tail's state as a non-member
 
     @on(CatchUpRequest)
-    def teach(self, source: str, ask: CatchUpRequest) -> None:
+    def send_missing_state(self, source: str, ask: CatchUpRequest) -> None:
         """Send the successor what it lacks. As tail, send the committed state to a node that wants to join."""
         propagation, log, configuration = self.propagation, self.log, self.register.configuration
         if propagation.is_old(source, ask.epoch) or not propagation.is_caught_up:

@@ -36,48 +36,57 @@ class ChainManager(NodeComponent):
     def __init__(self, node: Strategy, register: ConfigurationRegister, detector: ChainFailureDetector) -> None:
         self.node, self.register, self.detector = node, register, detector
         self.orders: list[ReconfigureOrder] = []
-        self.wanting = 0  # when it first saw that a change is needed; 0 if none is
+        self.change_needed_at = 0  # when it first saw that a change is needed; 0 if none is
 
     async def manage(self, is_caught_up: bool) -> None:
         """Work on the oldest operator order, or else propose a needed change once this node's delay has passed."""
         if self.orders:
-            await self.obey(self.orders[0])
+            await self.propose_order(self.orders[0])
             return
         present = self.detector.present()
         better = self.improved(present, is_caught_up)
         is_open = self.register.is_open or any(beat.open for beat in present.values())
         if not self.detector.hears_majority(present) or (better == self.register.configuration and not is_open):
-            self.wanting = 0
+            self.change_needed_at = 0
             return
-        self.wanting = self.wanting or self.node.now
-        if self.node.now - self.wanting >= self.turn() * PROPOSAL_DELAY_US:
+        self.change_needed_at = self.change_needed_at or self.node.now
+        if self.node.now - self.change_needed_at >= self.turn() * PROPOSAL_DELAY_US:
             await self.propose(better)
 
     def improved(self, beats: dict[str, ChainHeartbeat], is_caught_up: bool) -> ChainConfiguration:
         """Return the configuration that should follow the current one, judging by the latest heartbeats."""
         current = self.register.configuration
         trouble = self.detector.trouble(beats)
-        lives = {name: beat.life for name, beat in beats.items()}
-        chain = tuple([name for name in current.chain if name not in lives or lives[name] == current.life(name)])
+        incarnations = {name: beat.incarnation for name, beat in beats.items()}
+        chain = tuple(
+            [
+                name
+                for name in current.chain
+                if name not in incarnations or incarnations[name] == current.incarnation_of(name)
+            ]
+        )
         if self.node.knob(DETECT):
             chain = remove_unreachable(chain, trouble)
-        caught_up = [name for name, beat in beats.items() if beat.whole and beat.epoch == current.epoch]
+        caught_up = [name for name, beat in beats.items() if beat.is_caught_up and beat.epoch == current.epoch]
         caught_up += [self.node.name] if is_caught_up else []
         if chain == current.chain:
-            chain += self.newcomers(current, trouble, caught_up)[:1]
-        return current.settled(caught_up).with_chain(chain).reborn(lives)
+            chain += self.ready_to_join(current, trouble, caught_up)[:1]
+        return current.settled(caught_up).with_chain(chain).with_incarnations(incarnations)
 
-    def newcomers(self, now: ChainConfiguration, trouble: dict[str, NodeNames], caught_up: list[str]) -> NodeNames:
+    def ready_to_join(self, now: ChainConfiguration, trouble: dict[str, NodeNames], caught_up: list[str]) -> NodeNames:
         """Return the wanted non-members that have the tail's state and can communicate with the tail."""
         if not set(now.wanted).difference(now.chain):
             return ()
-        lives = {self.node.name: self.register.life, **{name: beat.life for name, beat in self.detector.beats.items()}}
+        incarnations = {
+            self.node.name: self.register.incarnation,
+            **{name: beat.incarnation for name, beat in self.detector.beats.items()},
+        }
         return tuple(
             name
             for name in now.wanted
             if name in caught_up
             and name not in now.chain
-            and lives[name] == now.life(name)
+            and incarnations[name] == now.incarnation_of(name)
             and now.tail not in trouble[name]
             and name not in trouble.get(now.tail, ())
         )
@@ -103,13 +112,13 @@ class ChainManager(NodeComponent):
             "tail-failed-over": known.tail in removed,
             "middle-removed": any(name in removed for name in known.chain[1:-1]),
             "rejoined-at-tail": better.tail not in known.chain,
-            "new-life-voted-in": better.lives != known.lives,
+            "new-life-voted-in": better.incarnations != known.incarnations,
         }
         for probe, occurred in probes.items():
             if occurred:
                 self.node.reached(probe)
 
-    async def obey(self, order: ReconfigureOrder) -> None:
+    async def propose_order(self, order: ReconfigureOrder) -> None:
         """Propose the operator's order when it is this node's turn. Drop the order once it is done or has timed out."""
         current = self.register.configuration
         waited_us = self.node.now - order.at

@@ -86,12 +86,12 @@ class BallotValue(NamedTuple):
 
 @wire("Promise", "granted promised accepted life")
 class Promise(NamedTuple):
-    """The reply to `Prepare`: the highest ballot promised, the last value accepted, and the acceptor's life."""
+    """The reply to `Prepare`: the highest ballot promised, the last value accepted, and the acceptor's incarnation."""
 
     granted: bool
     promised: Version
     accepted: BallotValue
-    life: int  # the acceptor's incarnation, which changes when its disk is wiped
+    incarnation: int  # the acceptor's incarnation, which changes when its disk is wiped
 
 
 @wire("Accept", "ballot configuration")
@@ -124,9 +124,9 @@ class ChainHeartbeat(NamedTuple):
     echoes: tuple[tuple[str, int], ...]
     silent: tuple[str, ...]
     deaf: tuple[str, ...]
-    life: int  # the sender's incarnation, which changes when its disk is wiped
+    incarnation: int  # the sender's incarnation, which changes when its disk is wiped
     open: bool  # the sender has accepted a value that it does not know to be decided
-    whole: bool  # the sender has caught up, as a member or enough to join
+    is_caught_up: bool  # the sender has caught up, as a member or enough to join
 
 
 MESSAGE_KINDS: MessageKinds = {

@@ -68,10 +68,10 @@ class UpdatePropagation(NodeComponent):
         prev, prev_epoch = log.last, log.last_term
         entry = LogEntry(epoch, write)
         self.log.append(entry)
-        self.hand_down(ChainUpdate(epoch, prev, prev_epoch, (entry,), self.log.commit, False))
+        self.propagate(ChainUpdate(epoch, prev, prev_epoch, (entry,), self.log.commit, False))
         return log.last
 
-    def hand_down(self, update: ChainUpdate) -> None:
+    def propagate(self, update: ChainUpdate) -> None:
         """Send an update to the successor, or commit it if this is the tail."""
         successor = self.successor
         if successor is None:
@@ -79,12 +79,12 @@ class UpdatePropagation(NodeComponent):
         else:
             self.node.stream(successor).send(update)
 
-    def pass_on(self) -> None:
+    def resend_uncommitted(self) -> None:
         """Send the successor the current configuration and all uncommitted entries (the paper's Sent list)."""
         if self.is_caught_up:
             if self.successor is not None:
                 self.node.stream(self.successor).send(self.register.decided)
-            self.hand_down(self.all_behind(self.log.commit))
+            self.propagate(self.all_behind(self.log.commit))
 
     def all_behind(self, index: int) -> ChainUpdate:
         """Return an update that contains all entries after `index`."""
@@ -112,9 +112,9 @@ class UpdatePropagation(NodeComponent):
         self.log.advance(min(update.commit, log.last))
         if update.whole:
             self.is_caught_up = True
-            self.pass_on()
+            self.resend_uncommitted()
         else:
-            self.hand_down(update)
+            self.propagate(update)
 
     def replace_log(self, update: ChainUpdate) -> None:
         """Adopt the predecessor's entries, and once per epoch delete any entries beyond them.

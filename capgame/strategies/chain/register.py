@@ -8,8 +8,9 @@ Rules:
 1. Promises and accepted values are on disk before they are sent.
 2. A value is decided once a majority accepts it. Any later majority returns it or a successor.
 3. In a forced configuration only the named nodes vote, and they ignore ballots from all others.
-4. A wiped node has forgotten its promises. It votes again only after a majority without it has recorded its new life
-   (`ChainConfiguration.lives`). Nodes that know of the new life ignore promises from the old one.
+4. A wiped node has forgotten its promises. It votes again only after a majority without it has recorded its new
+   incarnation (`ChainConfiguration.incarnations`). Nodes that know of the new incarnation ignore promises from the old
+   one.
 """
 
 from __future__ import annotations
@@ -35,11 +36,11 @@ class ConfigurationRegister(NodeComponent):
         self.node, self.changed = node, changed
         disk = node.disk
         if node.boot == 1:
-            disk.lay_down("life", 0)
+            disk.preload("life", 0)
         elif "life" not in disk:
             disk["life"] = node.boot
             disk.sync()
-        self.life: int = disk["life"]
+        self.incarnation: int = disk["life"]
         order = node.cluster.geography.chain or node.copies
         initial = BallotValue(ZERO_VERSION, ChainConfiguration(1, order, order))
         self.promised: Version = disk.get("promised", ZERO_VERSION)
@@ -53,8 +54,8 @@ class ConfigurationRegister(NodeComponent):
         configuration = decided.configuration
         self.configuration, self.epoch = configuration, configuration.epoch
         self.voters = configuration.voters or self.node.members
-        # False after a wipe, until its new life is recorded.
-        self.votes = self.life == configuration.life(self.node.name)
+        # False after a wipe, until its new incarnation is recorded.
+        self.votes = self.incarnation == configuration.incarnation_of(self.node.name)
 
     @property
     def is_open(self) -> bool:
@@ -74,7 +75,7 @@ class ConfigurationRegister(NodeComponent):
         granted = ask.ballot >= self.promised
         if granted:
             self._store(ask.ballot, self.accepted)
-        return Promise(granted, self.promised, self.accepted, self.life)
+        return Promise(granted, self.promised, self.accepted, self.incarnation)
 
     @on(Accept)
     def accept(self, source: str, ask: Accept) -> Accepted | None:
@@ -103,7 +104,9 @@ class ConfigurationRegister(NodeComponent):
             promises = await self._ask_voters(Prepare(ballot))
             newest: BallotValue = max(promise.accepted for promise in promises.values())
             valid_voters = [
-                name for name, promise in promises.items() if promise.life == newest.configuration.life(name)
+                name
+                for name, promise in promises.items()
+                if promise.incarnation == newest.configuration.incarnation_of(name)
             ]
             if len(valid_voters) < self.majority:
                 return False
@@ -130,7 +133,7 @@ class ConfigurationRegister(NodeComponent):
     # Learner.
 
     @on(BallotValue)
-    def hear_decided(self, source: str, news: BallotValue) -> None:
+    def on_decided(self, source: str, news: BallotValue) -> None:
         self.learn(news)
 
     def learn(self, news: BallotValue) -> None:

@@ -74,7 +74,7 @@ class ChainInspector(LogInspector):
         node, detect_us = self.component(name, Chain), DETECT.of(self.cluster.knobs)
         if node is None or not detect_us:
             return None
-        heard = [at for peer, at in node.detector.heard.items() if peer in node.register.configuration.chain]
+        heard = [at for peer, at in node.detector.heard_at.items() if peer in node.register.configuration.chain]
         if not heard:
             return None
         silent_us = node.now - min(heard)
@@ -147,7 +147,7 @@ class Chain(Strategy):
         ChainUpdate: lambda update: len(update.entries),
         StateTransfer: lambda state: len(state.image.states),
     }
-    flights: ClassVar[Mapping[type, str]] = {
+    message_styles: ClassVar[Mapping[type, str]] = {
         CommitAck: "ack",
         CatchUpRequest: "ack",
         CommitQuery: "ack",
@@ -182,27 +182,27 @@ class Chain(Strategy):
 
     async def main(self) -> None:
         self.propagation.begin()
-        self.take_place()
-        self.propagation.pass_on()
-        self.beat()
+        self.assume_role()
+        self.propagation.resend_uncommitted()
+        self.send_heartbeats()
         while True:
             await self.sleep(HEARTBEAT_US)
             if self.register.votes:
                 await self.manager.manage(self.extension.is_caught_up)
 
-    def beat(self, _: None = None) -> None:
+    def send_heartbeats(self, _: None = None) -> None:
         """Send heartbeats, and schedule the next ones."""
-        self.after(HEARTBEAT_US, self.beat)
-        self.detector.beat(self.extension.is_caught_up)
+        self.after(HEARTBEAT_US, self.send_heartbeats)
+        self.detector.send_heartbeats(self.extension.is_caught_up)
 
     def expire_timer(self) -> bool:
         """Suspect the member that has been silent for longest, until its next heartbeat."""
-        heard = self.detector.heard
+        heard = self.detector.heard_at
         members = [peer for peer in heard if peer in self.register.configuration.chain]
         if not members or not self.knob(DETECT):
             return super().expire_timer()
         heard[min(members, key=heard.__getitem__)] = self.now - self.knob(DETECT)
-        self.detector.beat(self.extension.is_caught_up)
+        self.detector.send_heartbeats(self.extension.is_caught_up)
         return True
 
     def adopt(self, known: ChainConfiguration) -> None:
@@ -212,12 +212,12 @@ class Chain(Strategy):
             self.note(f"chain {configuration}")
             self.cluster.evidence.note_epoch(configuration.epoch)
             self.propagation.enter(known)
-        self.take_place()
+        self.assume_role()
         if configuration.epoch != known.epoch:
-            self.propagation.pass_on()
+            self.propagation.resend_uncommitted()
         self.signal()
 
-    def take_place(self) -> None:
+    def assume_role(self) -> None:
         """Switch to the role that the configuration assigns. An unchanged role keeps its pending requests."""
         role_class = self.place()
         was_head = self.leads
@@ -281,7 +281,7 @@ class Chain(Strategy):
             "" if self.detector.has_lease() else tr("strategies.chain-alone"),
         )
 
-    moot = staticmethod(noop_reason)
+    why_no_effect = staticmethod(noop_reason)
     operate = staticmethod(apply_move)
     move_outcome = staticmethod(move_outcome)
     membership_goal = staticmethod(membership_goal)

@@ -44,7 +44,7 @@ class Cancellations(NodeComponent):
         request = CancelSale(write.key, write.value, write.identity)
         seller = self.seller(write.key, write.value)
         if seller == self.node.name:
-            reply = self.take_back(seller, request)
+            reply = self.cancel_local_sale(seller, request)
         else:
             try:
                 reply = (
@@ -62,7 +62,7 @@ class Cancellations(NodeComponent):
         return sales[0].actor.rpartition(".")[0] if sales else ""
 
     @on(CancelSale)
-    def take_back(self, source: str, ask: CancelSale) -> CancelSaleReply:
+    def cancel_local_sale(self, source: str, ask: CancelSale) -> CancelSaleReply:
         """Cancel a ticket that was sold here, and restore its right."""
         answer = self.answers.get(ask.identity)
         if answer is None:

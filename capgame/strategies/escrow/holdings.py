@@ -56,7 +56,7 @@ class RightsHolder(NodeComponent):
         """Return this replica's rights to each key, in the order of `keys`."""
         return list(map(self.held, self.keys()))
 
-    def suffice(self, key: str, need: int) -> bool:
+    def has_rights(self, key: str, need: int) -> bool:
         """Return whether this replica holds at least `need` rights."""
         return need <= 0 or self.held(key) >= need
 
@@ -68,7 +68,7 @@ class RightsHolder(NodeComponent):
         request = RightsRequest(key, self.log.actor, need - self.held(key))
         for peer in tuple(outstanding):
             node.spawn(self.ask, peer, request, outstanding, silent)
-        await node.wait_until(lambda: self.suffice(key, need) or not outstanding)
+        await node.wait_until(lambda: self.has_rights(key, need) or not outstanding)
         return outstanding + silent
 
     async def ask(self, peer: str, ask: RightsRequest, under_way: list[str], silent: list[str]) -> None:

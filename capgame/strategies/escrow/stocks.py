@@ -71,7 +71,7 @@ class StockStates(KeyStates):
         super().__init__(node.disk, Stock())
         self._sales: dict[str, TicketIndex] = {}
         self.began = initial_shares(node)
-        self.whole = sum(self.began.values())
+        self.total = sum(self.began.values())
 
     def stock(self, key: str) -> Stock:
         stock: Stock = self.get(key)
@@ -86,7 +86,7 @@ class StockStates(KeyStates):
 
     def left(self, key: str) -> int:
         """Return the key's total remaining stock, as far as this replica knows."""
-        return self.stock(key).rights.left(self.whole)
+        return self.stock(key).rights.left(self.total)
 
     def changes(self, write: Write) -> tuple[tuple[str, int], ...]:
         """Return (key, change in stock) for a write. Only the first change, to the write's own key, can be negative."""
@@ -138,7 +138,7 @@ class StockStates(KeyStates):
         (dot,) = beyond
         return not (stock.sold.store.context.covers(dot) or (before and before.sold.store.context.covers(dot)))
 
-    def is_news(self, delta: Delta) -> bool:
+    def is_newer(self, delta: Delta) -> bool:
         stock = self.stock(delta.key)
         return stock.join(delta.state) != stock
 

@@ -61,7 +61,7 @@ class Escrow(GossipStrategy):
     divides = True
     inspector_class = EscrowInspector
     verbs = (MoveKind.REBALANCE, MoveKind.REPAIR)
-    flights: ClassVar[Mapping[type, str]] = {GossipAck: "ack", RightsRequest: "vote", RightsGrant: "vote"}
+    message_styles: ClassVar[Mapping[type, str]] = {GossipAck: "ack", RightsRequest: "vote", RightsGrant: "vote"}
     weights: ClassVar[MessageWeights] = {CancelSale: lambda _: 1}
     probes: ClassVar[Mapping[str, str]] = {
         "share-ran-out": tr_lazy("strategies.escrow-probe-short"),
@@ -121,13 +121,13 @@ class Escrow(GossipStrategy):
         """Obtain enough rights for the write. Return None on success, and otherwise a negative result or a refusal."""
         key = write.key
         need = -self.stocks.changes(write)[0][1]
-        if self.holdings.suffice(key, need):
+        if self.holdings.has_rights(key, need):
             return None
         self.reached("share-ran-out")
         silent = await self.holdings.gather(key, need)
         if self.disk.full:  # it filled during the await, so the grants were not stored
             return Refused(Reason(ReasonCode.DISK_FULL, node=self.name))
-        if self.holdings.suffice(key, need):
+        if self.holdings.has_rights(key, need):
             return None
         if not silent and self.stocks.left(key) < need:
             return StepResult(write.value, SOLD_OUT if write.f == RESERVE else INSUFFICIENT)
@@ -179,7 +179,7 @@ class Escrow(GossipStrategy):
         )
 
     @classmethod
-    def moot(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
+    def why_no_effect(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
         if verb != MoveKind.REBALANCE:
             return None
         if reason := _why_disconnected(cluster, args[0], args[1]):
@@ -205,7 +205,7 @@ class Escrow(GossipStrategy):
             return tr("strategies.escrow-disk-full", name=self.name)
         keys = sorted({*self.holdings.keys(), *to.stocks.keys})  # includes keys that no client has used yet
         moved = sum(self.holdings.give(to.name, RightsRequest(key, to.log.actor, n)).n for key in keys)
-        self.gossip.tell(to.name)
+        self.gossip.send_deltas(to.name)
         return None if moved else tr("strategies.nothing-to-give", node=self.name)
 
     @classmethod

@@ -66,38 +66,38 @@ class Gossiper(NodeComponent):
         self.ask_again_at = 0
         self.sent_upto = len(log)  # highest log position that may have been sent
         self.urgent = 0  # log length at the last repair; up to here, batches do not wait for a round
-        self.beat = Alarm(node)
+        self.round_timer = Alarm(node)
 
     async def run(self) -> None:
-        self.ask_for_everything()
-        self.beat.set(self.node.random_us(0, max(1, self.node.knob(self.interval))))
+        self.request_full_states()
+        self.round_timer.set(self.node.random_us(0, max(1, self.node.knob(self.interval))))
         while True:
-            await self.beat.ring()
-            self.go_round()
-            self.beat.set(self.node.knob(self.interval))
+            await self.round_timer.ring()
+            self.run_round()
+            self.round_timer.set(self.node.knob(self.interval))
 
-    def hurry(self) -> None:
+    def reschedule(self) -> None:
         """Bring the next round forward if the interval has been shortened."""
-        if self.beat.left > self.node.knob(self.interval):
-            self.beat.set(self.node.knob(self.interval))
+        if self.round_timer.left > self.node.knob(self.interval):
+            self.round_timer.set(self.node.knob(self.interval))
 
-    def go_round(self) -> None:
+    def run_round(self) -> None:
         """Run one round: request any missing full states, and send each peer its new deltas."""
-        self.ask_for_everything()
+        self.request_full_states()
         for peer in self.node.peers:
-            self.tell(peer)
+            self.send_deltas(peer)
 
-    def ask_for_everything(self) -> None:
+    def request_full_states(self) -> None:
         """Request the full states that are still missing, at a limited rate."""
         if self.log.lacks and self.node.now >= self.ask_again_at:
             self.ask_again_at = self.node.now + FULL_STATE_RETRY_US
             self.node.broadcast(FullStateRequest(), self.log.lacks)
 
-    def concerning(self, peer: str, entries: tuple[DeltaEntry, ...]) -> tuple[Delta, ...]:
+    def deltas_for(self, peer: str, entries: tuple[DeltaEntry, ...]) -> tuple[Delta, ...]:
         """Return the deltas to send to `peer`, which excludes those that came from it."""
         return tuple([delta for delta, source in entries if source != peer])
 
-    def tell(self, peer: str) -> None:
+    def send_deltas(self, peer: str) -> None:
         """Send a peer what it has not acknowledged, or an empty batch if its position is unknown."""
         ack = self.acknowledged.get(peer)
         length = len(self.log.entries)
@@ -106,11 +106,11 @@ class Gossiper(NodeComponent):
         if ack is None:
             self.node.send(peer, DeltaBatch(self.log.actor, 0, 0, ()))
         elif self.states.passes_on and length - ack.upto > MAX_DELTA_BACKLOG:
-            self.tell_everything(peer)
+            self.send_full_state(peer)
         else:
-            self.tell_since(peer, ack.upto)
+            self.send_next_batch(peer, ack.upto)
 
-    def tell_since(self, peer: str, acknowledged: int) -> None:
+    def send_next_batch(self, peer: str, acknowledged: int) -> None:
         """Send the batch after those in flight, or restart from `acknowledged` if they have timed out."""
         sent, now = self.sent.get(peer), self.node.now
         if sent is None or sent.upto <= acknowledged:
@@ -123,13 +123,13 @@ class Gossiper(NodeComponent):
         upto = sent.upto + len(entries)
         self.sent[peer] = UnackedBatch(upto, sent.at, sent.patience_us)
         self.sent_upto = max(self.sent_upto, upto)
-        self.node.send(peer, DeltaBatch(self.log.actor, sent.upto, upto, self.concerning(peer, entries)))
+        self.node.send(peer, DeltaBatch(self.log.actor, sent.upto, upto, self.deltas_for(peer, entries)))
 
     def patience_us(self, peer: str) -> int:
         """Return the initial resend timeout for a peer: a little more than a round trip."""
         return min(MAX_RESEND_US, 5 * round_trip_us(self.node.cluster.geography, self.node.name, peer) // 4)
 
-    def tell_everything(self, peer: str) -> None:
+    def send_full_state(self, peer: str) -> None:
         """Send the full state to `peer`."""
         log, states = self.log, self.states.full_state()
         self.sent_upto = len(log)
@@ -143,7 +143,7 @@ class Gossiper(NodeComponent):
         if answer.actor != self.log.actor or (ack and actor_boot(answer.by) < actor_boot(ack.name)):
             return
         if answer.upto > self.sent_upto:
-            self.begin_anew(source)
+            self.renew_actor(source)
             return
         upto = max(answer.upto, ack.upto) if ack and ack.name == answer.by else answer.upto
         self.acknowledged[source] = PeerAck(answer.by, upto)
@@ -152,15 +152,15 @@ class Gossiper(NodeComponent):
         if sent and progressed:
             self.sent[source] = UnackedBatch(sent.upto, self.node.now, self.patience_us(source))
         if progressed and (ack is None or len(self.log) - upto >= MAX_BATCH_DELTAS or upto < self.urgent):
-            self.tell(source)
+            self.send_deltas(source)
 
-    def begin_anew(self, witness: str) -> None:
+    def renew_actor(self, witness: str) -> None:
         """Restart under a new actor name after the peer `witness` has revealed that the disk lied.
 
         Full states are needed from all peers, or only from `witness` if states cannot be joined.
         """
         self.node.note(f"has forgotten what {witness} has heard of it")
-        self.log.begin_anew(self.sent_upto, self.node.peers if self.states.joins else (witness,))
+        self.log.renew_actor(self.sent_upto, self.node.peers if self.states.joins else (witness,))
         self.sent_upto = 0
         self.acknowledged = dict.fromkeys(self.node.peers, PeerAck("", 0))
         self.sent.clear()
@@ -168,14 +168,14 @@ class Gossiper(NodeComponent):
         self.node.broadcast(FullStateRequest())  # announces the restart to every peer
 
     @property
-    def unheard(self) -> int:
+    def unacknowledged(self) -> int:
         """The number of log entries that at least one peer has not acknowledged."""
         return len(self.log) - min((ack.upto for ack in self.acknowledged.values()), default=0)
 
     @property
     def remark(self) -> str:
-        """`unheard` as a line for the inspector, or "" if it is zero."""
-        return tr("strategies.gossip-unheard", count=self.unheard) if self.unheard else ""
+        """`unacknowledged` as a line for the inspector, or "" if it is zero."""
+        return tr("strategies.gossip-unheard", count=self.unacknowledged) if self.unacknowledged else ""
 
     @on(DeltaBatch)
     def on_batch(self, source: str, batch: DeltaBatch) -> None:
@@ -190,15 +190,15 @@ class Gossiper(NodeComponent):
             self.node.reached("heard-twice")
         if batch.since <= position:  # otherwise there is a gap, and the batch will be resent
             self.take(self.unseen_deltas(batch), source)
-            log.hear(((batch.actor, batch.upto),))
+            log.advance_received(((batch.actor, batch.upto),))
             log.disk.sync()
         self.acknowledge(source, batch)
 
     def take(self, deltas: tuple[Delta, ...], source: str) -> None:
         self.log.take(deltas, source)
 
-    def is_news(self, delta: Delta) -> bool:
-        return self.states.is_news(delta)
+    def is_newer(self, delta: Delta) -> bool:
+        return self.states.is_newer(delta)
 
     def acknowledge(self, source: str, message: DeltaBatch | FullState) -> None:
         self.node.send(source, GossipAck(self.log.actor, message.actor, self.log.heard(message.actor)))
@@ -210,13 +210,15 @@ class Gossiper(NodeComponent):
 
     def count_news(self, message: DeltaBatch | FullState) -> int:
         """Return the cost of a message: the number of its deltas that are new to this replica."""
-        return sum(map(self.is_news, message.states if isinstance(message, FullState) else self.unseen_deltas(message)))
+        return sum(
+            map(self.is_newer, message.states if isinstance(message, FullState) else self.unseen_deltas(message))
+        )
 
     @on(FullStateRequest)
     def pulled(self, source: str, ask: FullStateRequest) -> None:
         """Answer a request for the full state, unless this replica is waiting for one itself."""
         if not self.log.is_blank:
-            self.tell_everything(source)
+            self.send_full_state(source)
 
     @on(FullState)
     def on_full_state(self, source: str, message: FullState) -> None:
@@ -225,10 +227,10 @@ class Gossiper(NodeComponent):
         if joins or source in log.lacks:
             for delta in message.states:
                 log.publish(delta, source)
-            log.hear(message.heard)
-            log.hear(((message.actor, message.upto),))
+            log.advance_received(message.heard)
+            log.advance_received(((message.actor, message.upto),))
             log.disk["lacks"] = tuple(peer for peer in log.lacks if peer != source) if joins else ()
-            log.learn_whole(message.learned)
+            log.record_full_state(message.learned)
             log.disk.sync()
             if not joins:
                 self.acknowledged.clear()  # contact every peer under the new name; some may know more
@@ -244,11 +246,11 @@ class Gossiper(NodeComponent):
             self.log.disk.sync()
         self.sent.clear()
         self.ask_again_at, self.urgent = 0, len(self.log)
-        self.go_round()
+        self.run_round()
 
-    def help_up(self, peer: str) -> None:
+    def resend_for_repair(self, peer: str) -> None:
         """Resend to a peer under repair. Without relaying, first ask it for its position."""
         self.sent.pop(peer, None)
         if not self.states.passes_on:
             self.acknowledged.pop(peer, None)
-        self.tell(peer)
+        self.send_deltas(peer)

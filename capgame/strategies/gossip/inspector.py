@@ -71,7 +71,7 @@ class GossipInspector(ReplicaInspector):
 
     def unspread_updates(self, name: str) -> int:
         gossiper = self.component(name, Gossiper)
-        return 0 if gossiper is None else gossiper.unheard
+        return 0 if gossiper is None else gossiper.unacknowledged
 
     def refilled_replicas(self) -> list[str]:
         gossipers = [node.part(Gossiper) for node in self.cluster.nodes]

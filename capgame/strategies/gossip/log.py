@@ -40,7 +40,7 @@ class DeltaLog:
         self.is_new = "actor" not in node.disk
         self.author = f"{node.name}.{node.boot}"  # the name for new counts and dots (rule 8 of the package)
         if self.is_new:
-            store = self.disk.lay_down if node.boot == 1 else self.disk.__setitem__  # first-boot values need no sync
+            store = self.disk.preload if node.boot == 1 else self.disk.__setitem__  # first-boot values need no sync
             store("actor", self.author)
             store("lacks", node.peers if node.boot > 1 else ())
             store("heard", EMPTY_VECTOR)
@@ -66,7 +66,7 @@ class DeltaLog:
         """Return how much of `actor`'s log this replica has received."""
         return actor_count(self.disk["heard"], actor)
 
-    def hear(self, heard: VersionVector) -> None:
+    def advance_received(self, heard: VersionVector) -> None:
         """Advance the received positions to at least `heard`."""
         self.disk["heard"] = join_vectors(self.disk["heard"], heard)
 
@@ -87,12 +87,12 @@ class DeltaLog:
         before: int = self.disk.get("before", 0)
         return before + len(self.entries)
 
-    def learn_whole(self, learned: int) -> None:
+    def record_full_state(self, learned: int) -> None:
         """Update `learned` after merging the full state of a replica that had `learned` updates."""
         if self.states.passes_on and learned > self.learned:
             self.disk["before"] = learned - len(self.entries)
 
-    def begin_anew(self, sent_upto: int, lacks: tuple[str, ...]) -> None:
+    def renew_actor(self, sent_upto: int, lacks: tuple[str, ...]) -> None:
         """Continue under a new actor name after the disk has lied.
 
         `sent_upto` is how much of the log may have been sent, and `lacks` lists the peers to request full states from.

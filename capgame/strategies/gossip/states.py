@@ -60,7 +60,7 @@ class KeyStates:
         """Merge deltas in order, and return those that changed the state."""
         return [delta for delta in deltas if self.merge(delta)]
 
-    def is_news(self, delta: Delta) -> bool:
+    def is_newer(self, delta: Delta) -> bool:
         """Return whether merging the delta would change the state."""
         raise NotImplementedError
 

@@ -28,14 +28,14 @@ class GossipStrategy(Strategy):
         await self.gossip.run()
 
     def expire_timer(self) -> bool:
-        self.gossip.beat.set(0)
+        self.gossip.round_timer.set(0)
         return True
 
     def turned(self, knob: str) -> None:
-        self.gossip.hurry()
+        self.gossip.reschedule()
 
-    def weighs(self, body: Any) -> int:
-        return self.gossip.count_news(body) if type(body) in (DeltaBatch, FullState) else super().weighs(body)
+    def handling_cost(self, body: Any) -> int:
+        return self.gossip.count_news(body) if type(body) in (DeltaBatch, FullState) else super().handling_cost(body)
 
     @classmethod
     def round_us(cls, knobs: Mapping[str, Any]) -> int:
@@ -54,7 +54,7 @@ class GossipStrategy(Strategy):
             return tr("strategies.no-answer", name=name)
         nodes.pop(name).gossip.catch_up()
         for other in nodes.values():
-            other.gossip.help_up(name)
+            other.gossip.resend_for_repair(name)
         return None
 
     @classmethod

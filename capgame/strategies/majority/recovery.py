@@ -34,7 +34,7 @@ class RegisterStore:
         self.disk[key] = versioned
         return True
 
-    def everything(self) -> tuple[tuple[str, VersionedValue], ...]:
+    def all_values(self) -> tuple[tuple[str, VersionedValue], ...]:
         """Return every stored key with its versioned value."""
         return tuple((name, self.stored(name)) for name in self.disk if type(name) is str)
 
@@ -42,48 +42,48 @@ class RegisterStore:
 class WipeRecovery(NodeComponent):
     """Restores a wiped node from its peers, and tracks which nodes have been wiped.
 
-    `remembers` is false while this node is recovering.
+    `is_intact` is false while this node is recovering.
     """
 
     def __init__(self, node: Strategy, registers: RegisterStore) -> None:
         self.node, self.registers = node, registers
         disk = node.disk
         if node.boot == 1 or not (node.peers or WIPE_VECTOR_KEY in disk):  # a new disk, or no peer to recover from
-            disk.lay_down(WIPE_VECTOR_KEY, EMPTY_VECTOR)
-        self.remembers = WIPE_VECTOR_KEY in disk
+            disk.preload(WIPE_VECTOR_KEY, EMPTY_VECTOR)
+        self.is_intact = WIPE_VECTOR_KEY in disk
         # For each wiped node, the boot in which it noticed the wipe.
         self.wiped: VersionVector = disk.get(WIPE_VECTOR_KEY, EMPTY_VECTOR)
-        self.reminded: dict[str, bool] = {}  # peer that responded -> whether its own data was intact
+        self.responded: dict[str, bool] = {}  # peer that responded -> whether its own data was intact
 
     async def recover(self) -> None:
         """Request the peers' data repeatedly, until recovery is complete."""
         node = self.node
-        while not self.remembers:
+        while not self.is_intact:
             for peer in node.peers:
-                if not self.reminded.get(peer):  # responses can be large, so do not ask twice
+                if not self.responded.get(peer):  # responses can be large, so do not ask twice
                     node.send(peer, RecoveryRequest(node.boot))
             await node.sleep(RECOVERY_RETRY_US)
 
     @on(RecoveryRequest)
-    def remind(self, source: str, ask: RecoveryRequest) -> None:
+    def on_recovery_request(self, source: str, ask: RecoveryRequest) -> None:
         """Send all data to a wiped peer, and record that its earlier acknowledgements no longer count."""
         self.wiped = join_vectors(self.wiped, ((source, ask.boot),))
-        if self.remembers:
+        if self.is_intact:
             self._save()
-        self.node.send(source, RecoveryResponse(ask.boot, self.remembers, self.wiped, self.registers.everything()))
+        self.node.send(source, RecoveryResponse(ask.boot, self.is_intact, self.wiped, self.registers.all_values()))
 
     @on(RecoveryResponse)
     def on_recovery_response(self, source: str, response: RecoveryResponse) -> None:
         """Merge a peer's data, and finish recovery once enough peers have responded."""
-        if self.remembers or response.boot != self.node.boot:
+        if self.is_intact or response.boot != self.node.boot:
             return  # a response to an earlier boot may lack later acknowledged writes
         for key, state in response.states:
             self.registers.store_if_newer(key, state)
         self.wiped = join_vectors(self.wiped, response.wiped)
-        self.reminded[source] = response.knows
+        self.responded[source] = response.knows
         peers = len(self.node.peers)
-        if 2 * sum(self.reminded.values()) > peers or len(self.reminded) == peers:
-            self.remembers = True
+        if 2 * sum(self.responded.values()) > peers or len(self.responded) == peers:
+            self.is_intact = True
             self._save()
             self.node.note("remembers everything again")
             self.node.reached("wiped-reminded")

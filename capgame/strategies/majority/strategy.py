@@ -143,7 +143,7 @@ class MajorityInspector(ReplicaInspector):
     def rejection(self, name: str, source: str, body: object) -> Rejection | None:
         """Return why the node will ignore a query or a store (it is recovering from a wipe), or None if it won't."""
         node = self.component(name, Majority)
-        if node is None or node.recovery.remembers:
+        if node is None or node.recovery.is_intact:
             return None
         return wiped_disk() if isinstance(body, QueryRegister | StoreRegister) else None
 
@@ -175,7 +175,7 @@ class MajorityInspector(ReplicaInspector):
 class Majority(Strategy):
     """A replica that coordinates each request in two round trips to a majority.
 
-    `Strategy` explains the class attributes. `recovery.remembers` is false from a wipe of the node's disk until it has
+    `Strategy` explains the class attributes. `recovery.is_intact` is false from a wipe of the node's disk until it has
     copied its peers' data. Until then, the node takes no part in any quorum.
     """
 
@@ -191,7 +191,7 @@ class Majority(Strategy):
     void: ClassVar[tuple[str, ...]] = ("lose-sync", "retry")
     rejoins = True
     weights: ClassVar[MessageWeights] = {StoreRegister: lambda _: 1, RecoveryResponse: lambda reply: len(reply.states)}
-    flights: ClassVar[Mapping[type, str]] = {QueryRegister: "ack", RecoveryRequest: "ack"}
+    message_styles: ClassVar[Mapping[type, str]] = {QueryRegister: "ack", RecoveryRequest: "ack"}
     probes: ClassVar[Mapping[str, str]] = {
         "wiped-reminded": tr_lazy("strategies.majority-probe-reminded"),
     }
@@ -218,7 +218,7 @@ class Majority(Strategy):
     def turned_away(self, kind: type) -> Refused | None:
         """Return the refusal for a client's request, or None. A node also refuses while it recovers from a wipe."""
         refusal = super().turned_away(kind)
-        if refusal or self.recovery.remembers:
+        if refusal or self.recovery.is_intact:
             return refusal
         # It would count itself in the quorum.
         return Refused(Reason(ReasonCode.WIPED, node=self.name))
@@ -234,12 +234,12 @@ class Majority(Strategy):
     @on(QueryRegister)
     def get(self, source: str, ask: QueryRegister) -> VersionedValue | None:
         """Answer a query with this replica's version of the key. A recovering node stays silent."""
-        return self.registers.stored(ask.key) if self.recovery.remembers else None
+        return self.registers.stored(ask.key) if self.recovery.is_intact else None
 
     @on(StoreRegister)
     def put(self, source: str, ask: StoreRegister) -> StoreAck | None:
         """Store the value if it is newer than this replica's, and acknowledge it. A recovering node stays silent."""
-        if not self.recovery.remembers:
+        if not self.recovery.is_intact:
             return None
         if self.registers.store_if_newer(ask.key, ask.told):
             self.disk.sync()  # the acknowledgement leaves only when this completes
@@ -337,11 +337,11 @@ class Majority(Strategy):
 
     def view(self) -> NodeStatus:
         """Return the node's status for display. It has no terms and no log, so version numbers stand in for them."""
-        registers = [versioned for _, versioned in self.registers.everything()]
+        registers = [versioned for _, versioned in self.registers.all_values()]
         numbers = [version.number for version, _ in registers]
         shown_values = [value if type(value) is int else version.number for version, value in registers]
         notes = [tr("strategies.keys", count=len(registers))]
-        if not self.recovery.remembers:
+        if not self.recovery.is_intact:
             notes.append(tr("strategies.majority-wiped"))
         return NodeStatus(
             role="replica",

@@ -217,7 +217,7 @@ def apply_stale_plan(cluster: Cluster, since: int) -> str | None:
     With `plan-fence`, a plan from an older epoch is rejected. DynamoDB's DNS enactors in 2025 did not repeat that check
     once they had started.
     """
-    plans = [leadership for leadership in cluster.reigns if leadership.at <= since]
+    plans = [leadership for leadership in cluster.leaderships if leadership.at <= since]
     if not plans:
         return Reason(ReasonCode.NO_PRIMARY_PLANNED)
     plan = max(plans, key=lambda leadership: leadership.epoch)

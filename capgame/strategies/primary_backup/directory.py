@@ -83,9 +83,9 @@ class ProductDirectory:
         self._site_requests = 0  # number of requests from monitor sites, for round-robin
         for name in directory.members:
             directory.connect(self._endpoint(name), name, LOCAL_ONE_WAY_US)
-            for site in directory.seats:
+            for site in directory.monitor_machines:
                 directory.connect(self._endpoint(site), name, directory.links[site][name].one_way_us)
-        for asker in (*directory.members, *directory.seats):
+        for asker in (*directory.members, *directory.monitor_machines):
             directory.network.attach(self._endpoint(asker), self)
 
     def _endpoint(self, machine: str) -> str:

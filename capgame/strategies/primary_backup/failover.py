@@ -137,7 +137,7 @@ class FailoverController(SiteMonitor):
         answer: PromoteReply = await self.node.call(target, Promote(epoch), REPLY_TIMEOUT_US)
         if not answer.done:
             return Reason(ReasonCode.EPOCH_REFUSED, node=target, epoch=epoch)
-        self.hear_recovery(epoch)
+        self.record_recovery(epoch)
         return ""
 
     @property
@@ -167,7 +167,7 @@ class FailoverController(SiteMonitor):
         """Fence the older epochs as the `fencing` knob requires, and return the known log position of each replica."""
         fencing, sightings = FENCING.of(self.node.cluster.knobs), self.sightings
         if fencing == "must":
-            return await self.leave_surely(epoch)
+            return await self.fence_epoch(epoch)
         if fencing == "try" and self.last_leader:
             try:
                 await self.node.call(self.last_leader, FenceEpoch(epoch), REPLY_TIMEOUT_US)
@@ -175,7 +175,7 @@ class FailoverController(SiteMonitor):
                 self.node.note(Reason(ReasonCode.CANNOT_FENCE, node=self.last_leader))
         return {name: (sightings[name].vitals.last_term, sightings[name].vitals.last) for name in self.candidates()}
 
-    async def leave_surely(self, epoch: int) -> dict[str, LogPosition]:
+    async def fence_epoch(self, epoch: int) -> dict[str, LogPosition]:
         """Fence enough replicas that no acknowledged write can be missed or added. Raise NoQuorum otherwise."""
         need = len(self.node.copies) - required_acks(self.node.cluster.knobs, len(self.node.copies) - 1)
         if sum(self.in_sight(name) for name in self.node.copies) < need:
@@ -224,7 +224,7 @@ class FailoverNode(Node):
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         super().__init__(machine, cluster, boot)
-        self.monitor_seat = self.hold(self.controller(self))
+        self.site_monitor = self.hold(self.controller(self))
 
     async def main(self) -> None:
-        await self.monitor_seat.patrol()
+        await self.site_monitor.run_monitor()

@@ -38,7 +38,7 @@ class AsyncFallback:
         self._unreported_end: tuple[int, int] | None = None  # a finished fallback that not all witnesses know about
         self._sight()
 
-    def beat(self, safe: int) -> None:
+    def on_heartbeat_due(self, safe: int) -> None:
         """Start or end the fallback as needed. `safe` is the primary's highest sufficiently replicated index."""
         if self.alone:
             if self._backups_caught_up() or not self.wanted:

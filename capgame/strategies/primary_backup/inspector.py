@@ -40,7 +40,7 @@ class PrimaryBackupInspector(LogInspector):
 
     @property
     def may_be_forked(self) -> bool:
-        return self.can_stay_forked and len({reign.node for reign in self.cluster.reigns}) > 1
+        return self.can_stay_forked and len({leadership.node for leadership in self.cluster.leaderships}) > 1
 
     def may_show_uncommitted(self, *, is_leader: bool) -> bool:
         return not is_leader and required_acks(self.cluster.knobs, len(self.cluster.copies) - 1) > 0
@@ -73,7 +73,7 @@ class PrimaryBackupInspector(LogInspector):
         primary = serving_primary(self.cluster)
         if primary is None:
             return []
-        primaries = {reign.epoch: reign.node for reign in self.cluster.reigns}
+        primaries = {leadership.epoch: leadership.node for leadership in self.cluster.leaderships}
         return [
             DiscardedUpdate(record.write.f, record.write.identity, primaries.get(record.epoch, ""))
             for record in writes_to_replay(self.cluster, primary, ALL_KEYS)

@@ -24,7 +24,7 @@ class LeaseKeeper:
     def valid(self) -> bool:
         return self._node.knob(LEASE) == "off" or self._node.now < self._until
 
-    def beat(self) -> None:
+    def renew_if_due(self) -> None:
         """Start a renewal if a third of the lease length has passed since the last one."""
         if self._node.knob(LEASE) == "off" or self._renewing:
             return

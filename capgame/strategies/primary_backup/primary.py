@@ -57,10 +57,10 @@ class Primary(Role):
             self.append(None)
         self.first_index = self.log.entries.upto(self.log.entries.last, self.replica.epoch - 1) + 1
         while True:
-            self.lease.beat()
-            self.fallback.beat(self.safe_index)
+            self.lease.renew_if_due()
+            self.fallback.on_heartbeat_due(self.safe_index)
             self.update_safe_index()  # a knob change or a fence may release waiting writes
-            self.shipping.beat()
+            self.shipping.send_heartbeats()
             self.heartbeat_witnesses()
             await node.sleep(HEARTBEAT_US)
 

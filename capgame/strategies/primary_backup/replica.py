@@ -45,8 +45,8 @@ class ReplicaState(NodeComponent):
         vouched = node.boot > 1 and node.knob(FAILSAFE)
         self.vouches_until = node.now + node.knob(LEASE_LENGTH) if vouched else 0
         if node.boot == 1:  # preloaded, so that a crash at the very start does not lose the first primary
-            node.disk.lay_down("epoch", 1)
-            node.disk.lay_down("primary", node.knob(PRIMARY) or node.copies[0])
+            node.disk.preload("epoch", 1)
+            node.disk.preload("primary", node.knob(PRIMARY) or node.copies[0])
         elif node.disk.get("epoch") is None:
             node.disk["blank"] = True
         self.is_blank: bool = node.disk.get("blank", False)  # wiped, and may still lack acknowledged writes
@@ -180,7 +180,7 @@ class AppliedLog:
         self.persistence = LogPersistence(node, self.entries)
         self.state_machine = StateMachine(node.sequential)
         self.applied = 0
-        self.thrown = 0  # number of entries discarded since boot
+        self.discarded_count = 0  # number of entries discarded since boot
 
     def apply(self, index: int) -> None:
         """Apply the log up to `index`, and signal the waiting tasks."""
@@ -206,7 +206,7 @@ class AppliedLog:
         """Save the writes from `index` on for `reconcile`, and reset the state machine, before they are truncated."""
         log, node = self.entries, self.node
         self.persistence.before_truncate(index)
-        self.thrown += log.last - index + 1
+        self.discarded_count += log.last - index + 1
         for position, entry in enumerate(log.after(index - 1, log.last), index):
             if entry.command is not None and not self._was_refused(entry.command):
                 node.disk.log("thrown").append(DiscardedWrite(entry.term, position, entry.command))

@@ -65,7 +65,7 @@ class LogShipping:
         if self._is_primary():
             self.ship(backup)
 
-    def beat(self) -> None:
+    def send_heartbeats(self) -> None:
         last = self._log.last
         self._pace, self._last = RESYNC_GAIN_ENTRIES + last - self._last, last
         for backup in self.next:

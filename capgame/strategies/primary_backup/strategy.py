@@ -79,7 +79,7 @@ class PrimaryBackup(Strategy):
     grants_leases = True
     promises = tr_lazy("strategies.pb-promises")
     fails = tr_lazy("strategies.pb-fails")
-    sin = FailureMode.WRONG
+    failure_mode = FailureMode.WRONG
     inspector_class = PrimaryBackupInspector
     verbs = (MoveKind.PROMOTE, MoveKind.FORCE, MoveKind.REPAIR, MoveKind.RECONCILE, MoveKind.READS)
     scenarios = (
@@ -91,10 +91,10 @@ class PrimaryBackup(Strategy):
     void: ClassVar[tuple[str, ...]] = ("promote", "force", "replace", "tune", "wipe", "lose-sync", "stale-plan")
     witnesses = True
     controller: ClassVar[type[FailoverController]] = FailoverController
-    seat: ClassVar[type[Node]] = FailoverNode
+    monitor_node_class: ClassVar[type[Node]] = FailoverNode
     weights: ClassVar[MessageWeights] = {ShipEntries: lambda ship: len(ship.entries), ResyncAck: lambda _: REREAD_COST}
     resync_work = (ResyncAck,)
-    flights: ClassVar[Mapping[type, str]] = {
+    message_styles: ClassVar[Mapping[type, str]] = {
         ShipAck: "ack",
         ResyncAck: "ack",
         ShipReject: "ack",
@@ -133,7 +133,7 @@ class PrimaryBackup(Strategy):
         super().__init__(machine, cluster, boot)
         self._replica = self.hold(ReplicaState(self, self.play))
         self.log = self._replica.log
-        self.monitor_seat = self.hold(self.controller(self))
+        self.site_monitor = self.hold(self.controller(self))
 
     async def main(self) -> None:
         if self.log.persistence.uses_snapshots:
@@ -142,8 +142,8 @@ class PrimaryBackup(Strategy):
                 self._replica.leave_lost_epoch()
         self.log.apply(self.log.entries.last)
         watches = self.cluster.geography.monitor or self.knob(FAILOVER) == "auto"
-        if watches and self.name in self.monitor_seat.seats:
-            self.spawn(self.monitor_seat.patrol)
+        if watches and self.name in self.site_monitor.seats:
+            self.spawn(self.site_monitor.run_monitor)
         self.become(Primary(self._replica) if self._replica.primary == self.name else Backup(self._replica))
 
     def play(self, primary: bool) -> None:
@@ -177,7 +177,7 @@ class PrimaryBackup(Strategy):
         notes = (
             tr("strategies.pb-unacknowledged", count=waiting) if waiting else "",
             tr("strategies.pb-revoked", epoch=self._replica.epoch) if revoked else "",
-            tr("strategies.pb-threw", thrown=self.log.thrown) if self.log.thrown else "",
+            tr("strategies.pb-threw", thrown=self.log.discarded_count) if self.log.discarded_count else "",
             *(self.role.notes() if isinstance(self.role, Primary) else ()),
         )
         return NodeStatus(
@@ -198,14 +198,14 @@ class PrimaryBackup(Strategy):
     def merges(cls, knobs: Mapping[str, Any], sequential: SequentialSpec) -> tuple[str, ...]:
         return (REPLAY,)
 
-    moot = staticmethod(noop_reason)
+    why_no_effect = staticmethod(noop_reason)
     operate = staticmethod(apply_move)
     move_outcome = staticmethod(move_outcome)
     repair_goal = staticmethod(repair_goal)
     stale_plan = staticmethod(apply_stale_plan)
 
     @classmethod
-    def staff(cls, machine: Machine, cluster: Cluster, boot: int) -> Node:
+    def create_node(cls, machine: Machine, cluster: Cluster, boot: int) -> Node:
         node_class = WitnessNode if machine.name in cluster.geography.witnesses else cls
         return node_class(machine, cluster, boot)
 

@@ -61,7 +61,7 @@ class WitnessNode(Node):
         return bool(ask.turn <= self.disk.get(("over", ask.epoch), (0, 0)))
 
     @on(WitnessHeartbeat)
-    def beat(self, source: str, beat: WitnessHeartbeat) -> None:
+    def on_heartbeat(self, source: str, beat: WitnessHeartbeat) -> None:
         if beat.epoch < self.epoch:
             return self.send(source, Deposed(self.epoch, self._primary))
         if beat.epoch > self.epoch:
@@ -85,7 +85,7 @@ class WitnessNode(Node):
         return WitnessVote(True)
 
     @on(FallbackRequest)
-    def let_alone(self, source: str, ask: FallbackRequest) -> WitnessVote:
+    def on_fallback_request(self, source: str, ask: FallbackRequest) -> WitnessVote:
         """Vote on the primary's request to acknowledge writes alone. Agree, durably, unless the request is outdated."""
         if ask.epoch < self.epoch:
             return WitnessVote(False, f"it has promised epoch {self.epoch}")

@@ -105,6 +105,6 @@ def _is_reconciled(coordinators: CoordinatorsByNode, home: Coordinator, key: str
     contacted = [
         coordinators[name]
         for name in placement.targets(key)
-        if name in coordinators and name in placement.detector.well
+        if name in coordinators and name in placement.detector.last_healthy
     ]
     return home.is_settled(home.store.merge(node.replica.shown(key) for node in contacted))

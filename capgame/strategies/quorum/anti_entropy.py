@@ -48,7 +48,7 @@ class AntiEntropy(NodeComponent):
             self.node.send(source, BucketExchange(differ, self._bucket_contents(tree, differ), True))
 
     @on(BucketExchange)
-    def hear_swap(self, source: str, swap: BucketExchange) -> None:
+    def on_swap(self, source: str, swap: BucketExchange) -> None:
         """Merge the peer's versions, and reply with those that it lacks."""
         remote = dict(swap.cells)
         for key, cell in swap.cells:

@@ -50,7 +50,7 @@ class Coordinator(NodeComponent):
             repair = self.repair_replicas if node.knob(READ_REPAIR) else None
             prior = {key: self.observer.prior_state(key) for key in touched}
             polls = {key: self.polls.get(key, at_end=repair) for key in touched}
-            if not await self.polls.enough_answer(*polls.values()):
+            if not await self.polls.wait_for_quorums(*polls.values()):
                 return Refused(TOO_FEW_REPLICAS)
             cells = {key: self.store.merge(poll.got.values()) for key, poll in polls.items()}
             for key, poll in polls.items():
@@ -88,7 +88,7 @@ class Coordinator(NodeComponent):
         seen = dict.fromkeys(touched, EMPTY_VERSION_SET)
         if not self.is_blind(write):
             polls = {key: self.polls.get(key) for key in touched}
-            if not await self.polls.enough_answer(*polls.values()):
+            if not await self.polls.wait_for_quorums(*polls.values()):
                 del self.begun[write.identity]  # nothing was stored, so a retry is safe
                 if self.node.cluster.observer is not None:
                     self.node.cluster.evidence.failed_reads[write.identity] = polls[touched[0]].need
@@ -114,10 +114,10 @@ class Coordinator(NodeComponent):
         """
         return self.node.sequential.blind(write.f) and self.store.by_clock
 
-    async def have_stored(self, cells: KeyVersions, answer: StepResult) -> Reply:
+    async def store_on_replicas(self, cells: KeyVersions, answer: StepResult) -> Reply:
         """Store each key's versions on W replicas. If fewer reply, the outcome is unknown."""
         polls = {key: self.polls.put(key, cell) for key, cell in cells}
-        if not await self.polls.enough_answer(*polls.values()):
+        if not await self.polls.wait_for_quorums(*polls.values()):
             return Unsure(TOO_FEW_REPLICAS)
         self._unreported_polls |= polls
         return Ok(answer.value, self.node.name, answer.no)
@@ -125,13 +125,13 @@ class Coordinator(NodeComponent):
     async def _store_observed(
         self, write: Write, cells: KeyVersions, answer: StepResult, seen: Mapping[str, VersionSet] | None
     ) -> Reply:
-        """Call `have_stored`, and report an acknowledged write to the observer.
+        """Call `store_on_replicas`, and report an acknowledged write to the observer.
 
         `seen` holds the states that a read-modify-write update started from. It is None for a retry, whose
         timestamp is that of its first attempt.
         """
         prior = {key: NOTHING_PRIOR if seen is None else self.observer.prior_state(key) for key, _ in cells}
-        reply = await self.have_stored(cells, answer)
+        reply = await self.store_on_replicas(cells, answer)
         for key, cell in cells:
             if (poll := self._unreported_polls.pop(key, None)) is not None:
                 base = seen.get(key) if seen else None
@@ -179,7 +179,7 @@ class Coordinator(NodeComponent):
         The replaced versions stay replaced, whatever their timestamps.
         """
         poll = self.polls.get(key, N)
-        await self.polls.enough_answer(poll)
+        await self.polls.wait_for_quorums(poll)
         cell = self.store.merge((self.written.get(key, EMPTY_VERSION_SET), *poll.got.values()))
         if self.is_settled(cell):
             return
@@ -188,5 +188,5 @@ class Coordinator(NodeComponent):
         self._note_context(key, collapsed, cell)
         kept = cell.versions if way == MERGE else [last_written(cell.versions)]
         self._note_lineage(key, collapsed, [version.dot for version in kept])
-        await self.polls.enough_answer(self.polls.put(key, collapsed))
+        await self.polls.wait_for_quorums(self.polls.put(key, collapsed))
         self.node.note(f"settles {key} as {value}")

@@ -52,14 +52,14 @@ class HintedHandoff(NodeComponent):
         }
         others = [hint_key for hint_key in self.waiting if home not in ("", hint_key[0])]
         self.waiting = [hint_key for hint_key in self.hints if home in ("", hint_key[0])] + others
-        self.go_round()
+        self.run_round()
 
-    def go_round(self) -> None:
+    def run_round(self) -> None:
         """Send the next batch of queued hints. Unacknowledged ones are sent again at the next hand-off."""
         batch, self.waiting = self.waiting[:HINTS_PER_HEARTBEAT], self.waiting[HINTS_PER_HEARTBEAT:]
         for hint_key in batch:
             home, key = hint_key
-            if hint_key in self.hints and home in self.detector.well:
+            if hint_key in self.hints and home in self.detector.last_healthy:
                 number, cell = next(self.numbers), self.hints[hint_key]
                 self.under_way[number] = hint_key, cell
                 self.node.send(home, HintedPut(number, key, cell, home))

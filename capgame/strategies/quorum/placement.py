@@ -28,7 +28,7 @@ class RingPlacement:
 
     def targets(self, key: str) -> dict[str, str]:
         """Return the nodes to contact, each mapped to the home that it stands in for, or to "" if it is a home."""
-        preference, healthy = self.ring.preference(key), self.detector.well
+        preference, healthy = self.ring.preference(key), self.detector.last_healthy
         targets = dict.fromkeys(preference[: self.n], "")
         if self.n == len(preference) or not self.node.knob(SLOPPY):
             return targets

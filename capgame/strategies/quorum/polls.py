@@ -23,13 +23,13 @@ PollCallback = Callable[["ReplicaPoll"], None]
 class ReplicaPoll:
     """One request to several nodes and the replies so far. Each node counts once."""
 
-    __slots__ = ("asked", "at_end", "body", "enough", "got", "need", "opinion", "room", "settled")
+    __slots__ = ("asked", "at_end", "body", "detector_changes", "enough", "got", "need", "room", "settled")
 
     def __init__(self, body: ReplicaGet | ReplicaPut, need: int, at_end: PollCallback | None) -> None:
         self.body, self.need, self.at_end = body, need, at_end
         self.asked: dict[str, str] = {}  # node -> the home that it stands in for, or ""
         self.got: dict[str, VersionSet] = {}
-        self.opinion = -1  # the detector's `changes` count when the targets were chosen
+        self.detector_changes = -1  # the detector's `changes` count when the targets were chosen
         self.enough = False  # `need` nodes have replied
         self.settled = False  # it has succeeded or ended
         self.room = WaitQueue()  # the coordinator's wait queue
@@ -66,7 +66,7 @@ class PollTracker(NodeComponent):
         if poll.asked:
             targets = {name: home for name, home in targets.items() if name not in poll.asked}
         poll.asked.update(targets)
-        poll.opinion = self.detector.changes
+        poll.detector_changes = self.detector.changes
         local_home = targets.pop(node.name, None)
         if type(body) is ReplicaPut and any(targets.values()):
             node.broadcast(body, [name for name, home in targets.items() if not home])
@@ -80,14 +80,14 @@ class PollTracker(NodeComponent):
 
     def _handle_locally(self, body: ReplicaGet | ReplicaPut, home: str) -> None:
         if type(body) is ReplicaGet:
-            self.hear(self.node.name, body.poll, self.replica.shown(body.key))
+            self.record_reply(self.node.name, body.poll, self.replica.shown(body.key))
             return
         assert type(body) is ReplicaPut
         if not self.node.disk.full:
             self.replica.take(body.key, body.cell, home)
-            self.hear(self.node.name, body.poll, body.cell)
+            self.record_reply(self.node.name, body.poll, body.cell)
 
-    async def enough_answer(self, *polls: ReplicaPoll) -> bool:
+    async def wait_for_quorums(self, *polls: ReplicaPoll) -> bool:
         """Wait until each poll has succeeded or ended, and return whether all succeeded.
 
         If a home is declared unreachable meanwhile, its stand-in is contacted too.
@@ -95,7 +95,7 @@ class PollTracker(NodeComponent):
         while waiting := [poll for poll in polls if not poll.settled]:
             await self._wait_for_change(waiting)
             for poll in waiting:
-                if not poll.settled and poll.opinion != self.detector.changes:
+                if not poll.settled and poll.detector_changes != self.detector.changes:
                     self._contact_targets(poll)
         return all(poll.enough for poll in polls)
 
@@ -113,16 +113,16 @@ class PollTracker(NodeComponent):
         finally:
             del self.rooms[number]
 
-    def look_again(self) -> None:
+    def wake_coordinators(self) -> None:
         """Wake all waiting coordinators after the set of healthy nodes has changed."""
         for wait_queue in tuple(self.rooms.values()):
             self.node.signal(wait_queue)
 
     @on(ReplicaGetReply)
     def on_get_reply(self, source: str, reply: ReplicaGetReply) -> None:
-        self.hear(source, reply.poll, reply.cell)
+        self.record_reply(source, reply.poll, reply.cell)
 
-    def hear(self, source: str, number: int, cell: VersionSet) -> None:
+    def record_reply(self, source: str, number: int, cell: VersionSet) -> None:
         """Record a reply, and end the poll if every target has replied."""
         poll = self.open.get(number)
         if poll is None or source not in poll.asked or source in poll.got:

@@ -26,9 +26,9 @@ class VersionStore(NodeComponent):
     def __init__(self, node: Strategy) -> None:
         self.node = node
         self.disk = node.disk
-        self.tombs: dict[str, None] = {}  # keys that hold a tombstone, as an ordered set
+        self.tombstone_keys: dict[str, None] = {}  # keys that hold a tombstone, as an ordered set
         # Contexts of the tombstones collected since boot; only for a coverage probe.
-        self.graves: dict[str, VersionVector] = {}
+        self.collected_tombstones: dict[str, VersionVector] = {}
         self.beside: dict[str, None] = {}  # keys with siblings, as an ordered set
         self.count = self.known = self.latest = 0  # for display: keys stored, writes seen, and the highest value
         for key in self.held():
@@ -41,7 +41,7 @@ class VersionStore(NodeComponent):
     def cell(self, key: str) -> VersionSet:
         """Return the key's versions. An expired tombstone counts as absent."""
         cell: VersionSet = self.disk.get(key, EMPTY_VERSION_SET)
-        return EMPTY_VERSION_SET if key in self.tombs and self.is_past_grace(cell) else cell
+        return EMPTY_VERSION_SET if key in self.tombstone_keys and self.is_past_grace(cell) else cell
 
     @property
     def by_clock(self) -> bool:
@@ -95,7 +95,7 @@ class VersionStore(NodeComponent):
         old: VersionSet = self.disk.get(key, EMPTY_VERSION_SET)
         self.disk[key] = cell
         self._update_statistics(key, old, cell)
-        if key in self.tombs:
+        if key in self.tombstone_keys:
             self._note_tombstone(key, cell)
 
     def is_tombstone(self, cell: VersionSet) -> bool:
@@ -107,10 +107,10 @@ class VersionStore(NodeComponent):
 
     def collect(self) -> None:
         """Delete the expired tombstones, together with their contexts."""
-        for key in list(self.tombs):
+        for key in list(self.tombstone_keys):
             cell = self.disk[key]
             if self.is_past_grace(cell):
-                self.graves[key] = cell.context
+                self.collected_tombstones[key] = cell.context
                 self.write_cell(key, EMPTY_VERSION_SET)
 
     def source_dots(self, key: str, cell: VersionSet) -> list[Dot]:
@@ -132,7 +132,7 @@ class VersionStore(NodeComponent):
         if len(new.versions) > 1 and len(new.versions) > len(old.versions):
             self.node.reached("sibling-made")
             sight(self.node, RareState.SIBLINGS_KEPT, key)
-        collected = self.graves.get(key) if self.graves else None
+        collected = self.collected_tombstones.get(key) if self.collected_tombstones else None
         if collected and any(
             covers_dot(collected, version.dot) for version in new.versions if version not in old.versions
         ):
@@ -146,9 +146,9 @@ class VersionStore(NodeComponent):
         value = versions[0].value if versions else 0
         self.latest = max(self.latest, value if type(value) is int else self.known)
         if self.is_tombstone(new):
-            self.tombs[key] = None
-        elif self.tombs:
-            self.tombs.pop(key, None)
+            self.tombstone_keys[key] = None
+        elif self.tombstone_keys:
+            self.tombstone_keys.pop(key, None)
         if len(versions) > 1:
             self.beside[key] = None
         elif self.beside:

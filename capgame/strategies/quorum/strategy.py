@@ -80,12 +80,12 @@ class Quorum(Strategy):
     paper = "DeCandia et al. 2007 (Dynamo); Lakshman & Malik 2010 (Cassandra)"
     promises = tr_lazy("strategies.quorum-promises")
     fails = tr_lazy("strategies.quorum-fails")
-    sin = FailureMode.WRONG
+    failure_mode = FailureMode.WRONG
     epoch_letter = "v"
     leaderless = True
     inspector_class = QuorumInspector
     verbs = (MoveKind.REPAIR, MoveKind.RECONCILE, MoveKind.READS)
-    flights: ClassVar[Mapping[type, str]] = {
+    message_styles: ClassVar[Mapping[type, str]] = {
         HintedPut: "hint",
         ReplicaGet: "ack",
         ReplicaGetReply: "ack",
@@ -141,11 +141,11 @@ class Quorum(Strategy):
         """Send heartbeats, collect tombstones, deliver hints and run anti-entropy, each at its own interval."""
         last_handoff = last_comparison = self.now
         while True:
-            if self.detector.beat(len(self.handoff.hints)):
-                self.polls.look_again()
+            if self.detector.send_heartbeats(len(self.handoff.hints)):
+                self.polls.wake_coordinators()
             await self.sleep(HEARTBEAT_US)
             self.store.collect()
-            self.handoff.go_round()
+            self.handoff.run_round()
             if self.now - last_handoff >= self.knob(HANDOFF_EVERY):
                 last_handoff = self.now
                 self.handoff.hand_off()
@@ -160,9 +160,9 @@ class Quorum(Strategy):
         return True
 
     @on(ReplicaAck)
-    def hear_ack(self, source: str, ack: ReplicaAck) -> None:
+    def on_ack(self, source: str, ack: ReplicaAck) -> None:
         if not self.handoff.delivered(ack.poll):
-            self.polls.hear(source, ack.poll, EMPTY_VERSION_SET)
+            self.polls.record_reply(source, ack.poll, EMPTY_VERSION_SET)
 
     def view(self) -> NodeStatus:
         store, held_hints, is_partial = self.store, self.handoff.hints, self.placement.is_partial
@@ -205,7 +205,7 @@ class Quorum(Strategy):
         return tuple(way for way in (LWW, MERGE) if not why_cannot_reconcile(way, sequential, CONFLICT.of(knobs)))
 
     @classmethod
-    def moot(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
+    def why_no_effect(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
         return reconcile_noop_reason(cluster, *args) if verb == MoveKind.RECONCILE else None
 
     @classmethod

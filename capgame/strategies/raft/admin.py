@@ -85,7 +85,7 @@ def _why_cannot_vote(cluster: Cluster, origin: int, name: str) -> str:
     server = cluster.answering(RaftServer).get(name)
     if server is None:
         return tr("strategies.raft-cannot-catch-up", name=name)
-    if server.remembers and server.is_foreign(origin):
+    if server.is_intact and server.is_foreign(origin):
         return tr("strategies.raft-other-cluster", name=name)
     return ""
 
@@ -98,5 +98,5 @@ def force_new_cluster(cluster: Cluster, voters: tuple[str, ...], epoch: int) -> 
         if name not in servers:
             return tr("strategies.no-answer", name=name)
     for name in voters:
-        servers[name].secede(Membership(voters, (), epoch))
+        servers[name].force_membership(Membership(voters, (), epoch))
     return None

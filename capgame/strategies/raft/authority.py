@@ -32,7 +32,7 @@ class LeaderAuthority:
         self.lease_allowed = True  # false once a transfer has voided the lease
         self.began = self.node.now  # start of this leadership, or the last knob change
         self.followed = -self.server.timeout  # latest send time that a majority has acknowledged
-        self.following, self.time = Watermark(lambda: self.followed), Watermark(lambda: clock.teller.now)
+        self.following, self.time = Watermark(lambda: self.followed), Watermark(lambda: clock.time_source.now)
         self.reading = -self.server.timeout  # arrival time of the latest read that needs confirmation
 
     def has_lost_quorum(self) -> bool:
@@ -43,7 +43,7 @@ class LeaderAuthority:
     def record_reply(self, peer: PeerProgress, sent: int) -> None:
         """Record a peer's reply to a request sent at time `sent`."""
         before, followed = peer.acknowledged, self.followed
-        peer.replied_at = self.clock.teller.now
+        peer.replied_at = self.clock.time_source.now
         if sent > before:
             peer.acknowledged = sent
             if before <= followed < sent and followed < self.reading:  # this reply may complete a majority
@@ -55,7 +55,7 @@ class LeaderAuthority:
         Reads that arrive during a round share the next one. If a reply is lost, the reply to the next heartbeat also
         counts.
         """
-        node, arrived_at = self.node, self.clock.teller.now
+        node, arrived_at = self.node, self.clock.time_source.now
         opens_round = self.reading <= self.replication.asked
         self.reading = arrived_at
         self.count_followers(arrived_at)
@@ -79,7 +79,7 @@ class LeaderAuthority:
         asked = self.replication.asked
         if self.reading <= asked or self.reading <= self.followed:
             return
-        node, now = self.node, self.clock.teller.now
+        node, now = self.node, self.clock.time_source.now
         if (self.followed >= asked or now >= asked + CONFIRM_BATCH_US) and node.role is self.leader:
             self.replication.asked = now
             node.broadcast(ConfirmLeadership(self.server.term, now, self.leader.log.origin))

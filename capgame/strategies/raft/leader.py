@@ -202,7 +202,7 @@ class Leader(RaftRole):
         if self.successor == to:
             self.successor, self.server.status = None, tr("strategies.raft-gave-up-transfer", to=to)
             node.note(f"gives up handing over to {to}")
-            node.tell_console(f"{node.name} {self.server.status}")
+            node.report_to_console(f"{node.name} {self.server.status}")
             node.reached("handing-over-given-up")
 
     @on(RequestVote)

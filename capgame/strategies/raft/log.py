@@ -35,23 +35,23 @@ class ReplicatedLog:
         self.saved = 0  # last index covered by the snapshot
         self.led_term = 0  # the latest term in which this incarnation was leader
         self._load_snapshot()
-        self.enrol(*disk.get("base", (0, base)))
+        self.rebuild_membership(*disk.get("base", (0, base)))
 
-    def enrol(self, index: int, base: Membership) -> None:
+    def rebuild_membership(self, index: int, base: Membership) -> None:
         """Rebuild the membership history from `base` at `index` and the log entries after it."""
         self.memberships = MembershipHistory(index, base, self.entries)
         self.count_voters()
 
     def rebase(self, index: int, base: Membership) -> None:
-        """Like `enrol`, but also write the new base to disk."""
+        """Like `rebuild_membership`, but also write the new base to disk."""
         self.node.disk["base"] = (index, base)
-        self.enrol(index, base)
+        self.rebuild_membership(index, base)
 
     def count_voters(self) -> None:
         """Refresh the cached membership attributes after a change."""
         self.membership = self.memberships.newest
         self.origin = self.membership.origin  # identifies this server's cluster; see `Membership`
-        self.members = self.membership.everyone  # both old and new voters during a change
+        self.members = self.membership.all_voters  # both old and new voters during a change
         self.peers = tuple(name for name in self.members if name != self.node.name)
         self.voters_changed()
 
@@ -64,7 +64,7 @@ class ReplicatedLog:
         """Store and sync the leader's entries after the matching index `prev`. Return the last matching index."""
         index = self.entries.merge(prev, entries, self._before_truncate)
         for position, entry in enumerate(entries, prev + 1):
-            if type(entry.command) is Membership and self.memberships.hear(position, entry.command):
+            if type(entry.command) is Membership and self.memberships.record(position, entry.command):
                 self.count_voters()
         self.store()
         return index
@@ -120,13 +120,13 @@ class ReplicatedLog:
             self.entries.restart(saved.last, saved.term)
         self.node.disk["start"] = (saved.last, saved.term)
         self._save_snapshot(saved)
-        self.enrol(saved.last, saved.members)
+        self.rebuild_membership(saved.last, saved.members)
         self.store()
         self._load_snapshot()
         self.node.note(f"installs a snapshot up to {saved.last}")
         self.node.reached("snapshot-installed")
 
-    def secede(self, membership: Membership) -> None:
+    def force_membership(self, membership: Membership) -> None:
         """Switch to the membership of a forced cluster. The snapshot is updated too, since followers may receive it."""
         disk = self.node.disk
         if self.saved:

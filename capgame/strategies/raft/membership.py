@@ -20,7 +20,7 @@ class MembershipHistory:
     def __init__(self, index: int, base: Membership, log: TermLog) -> None:
         self._history = [(index, base)]
         for at in range(max(index, log.start) + 1, log.last + 1):
-            self.hear(at, log.entry(at).command)
+            self.record(at, log.entry(at).command)
 
     @property
     def index(self) -> int:
@@ -30,7 +30,7 @@ class MembershipHistory:
     def newest(self) -> Membership:
         return self._history[-1][1]
 
-    def hear(self, index: int, command: Any) -> bool:
+    def record(self, index: int, command: Any) -> bool:
         """Record `command` if it is a newer membership of this cluster, and return whether it was."""
         if type(command) is not Membership or index <= self.index or command.origin != self.newest.origin:
             return False

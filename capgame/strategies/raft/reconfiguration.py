@@ -45,10 +45,10 @@ class Reconfiguration:
             replication.newcomers = ()
             server.status = tr("strategies.raft-gave-up-change", late=", ".join(late))
             node.note(f"gives up changing voters: {' '.join(late)} lag")
-            node.tell_console(f"{node.name} {server.status}")
+            node.report_to_console(f"{node.name} {server.status}")
             replication.update_targets()
             return
-        replication.append(self.log.membership.towards(voters))
+        replication.append(self.log.membership.joint_with(voters))
         replication.newcomers = ()
         replication.replicate()
 

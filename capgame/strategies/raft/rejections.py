@@ -16,7 +16,7 @@ def check_message(server: RaftServer, source: str, body: object) -> Rejection | 
         return None
     if server.log.origin not in (body.origin, UNKNOWN_ORIGIN):
         return foreign_sender(source)
-    if not server.remembers and not isinstance(body, AppendEntries | InstallSnapshot):
+    if not server.is_intact and not isinstance(body, AppendEntries | InstallSnapshot):
         return wiped_disk()
     if body.term < server.term:
         return Rejection(tr("rejections.label-old-term"), tr("rejections.old-term", theirs=body.term, own=server.term))

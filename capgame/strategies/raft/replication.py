@@ -152,7 +152,7 @@ class LogReplication:
         """Append a command to the leader's log, sync it, and return its index."""
         node, log = self.node, self.log
         index = log.entries.append(LogEntry(self.server.term, command))
-        if type(command) is Membership and log.memberships.hear(index, command):
+        if type(command) is Membership and log.memberships.record(index, command):
             node.note(f"voters {command}")
             log.count_voters()
         log.store()

@@ -59,10 +59,10 @@ class RaftServer(NodeComponent):
         self.reload_timeout()
         if node.boot == 1:
             self._initialize_disk(node.knob(LEADER))
-        self.remembers: bool = disk.get("remembers", False)  # false after a wipe, until it is readmitted
+        self.is_intact: bool = disk.get("remembers", False)  # false after a wipe, until it is readmitted
         self.term: int = disk.get("term", 0)  # the paper's currentTerm
         self.voted: str | None = disk.get("voted")  # the paper's votedFor
-        base = Membership(node.cluster.members) if self.remembers else Membership((), (), UNKNOWN_ORIGIN)
+        base = Membership(node.cluster.members) if self.is_intact else Membership((), (), UNKNOWN_ORIGIN)
         self.log = ReplicatedLog(node, base, self._voters_changed)
         self.leader: str | None = None
         self.started_at = node.now
@@ -74,10 +74,10 @@ class RaftServer(NodeComponent):
 
     def _initialize_disk(self, leader: str) -> None:
         """Preload the disk. With ordinary writes, an immediate crash would allow a second vote in term 1."""
-        self.node.disk.lay_down("remembers", True)
+        self.node.disk.preload("remembers", True)
         if leader:
-            self.node.disk.lay_down("term", 1)
-            self.node.disk.lay_down("voted", leader)
+            self.node.disk.preload("term", 1)
+            self.node.disk.preload("voted", leader)
 
     def _voters_changed(self) -> None:
         if isinstance(self.node.role, RaftRole):
@@ -91,7 +91,7 @@ class RaftServer(NodeComponent):
     @property
     def is_voter(self) -> bool:
         """Whether this server can vote: it is a member and is not recovering from a wipe."""
-        return self.remembers and self.node.name in self.log.members
+        return self.is_intact and self.node.name in self.log.members
 
     def begin(self) -> None:
         """Take the initial role. On the first boot, the node named by the `leader` knob starts as leader."""
@@ -155,10 +155,10 @@ class RaftServer(NodeComponent):
         self.log.rebase(0, Membership((), (), origin))
         return False
 
-    def secede(self, membership: Membership) -> None:
+    def force_membership(self, membership: Membership) -> None:
         """Become a member of a forced cluster, keeping the current log."""
-        self.remembers = self.node.disk["remembers"] = True
-        self.log.secede(membership)
+        self.is_intact = self.node.disk["remembers"] = True
+        self.log.force_membership(membership)
         self.node.note(f"secedes with {membership}")
         self.leader, self.leader_heard_at = None, -self.timeout  # the old leader has no lease on the new cluster
         self.reset_election_timer()
@@ -167,7 +167,7 @@ class RaftServer(NodeComponent):
     @on(RequestVote)
     def vote(self, source: str, ask: RequestVote) -> RequestVoteReply | None:
         """Grant one vote per term, to a candidate whose log is at least as up to date (5.4.1)."""
-        if not self.remembers or self.is_foreign(ask.origin):
+        if not self.is_intact or self.is_foreign(ask.origin):
             return None  # a wiped node may already have voted in this term
         if ask.pre:
             return RequestVoteReply(
@@ -225,25 +225,25 @@ class RaftServer(NodeComponent):
         if term < self.term:
             self.send_append_reply(source, AppendEntriesReply(self.term, False, 0, 0, sent))
             return False
-        self.hear_leader(source, term)
+        self.follow_leader(source, term)
         return True
 
-    def hear_leader(self, source: str, term: int) -> None:
+    def follow_leader(self, source: str, term: int) -> None:
         """Follow `source`, the leader of a term at least as new as ours, and reset the election timer."""
         if term > self.term or not isinstance(self.node.role, self.roles.follower):
             self.observe(term)
             self.follow()
-        self.leader, self.leader_heard_at = source, self.node.clock.teller.now
+        self.leader, self.leader_heard_at = source, self.node.clock.time_source.now
         self.reset_election_timer()
 
     def advance(self, index: int) -> None:
         """Raise the commit index to `index`, if that is higher."""
         if index > self.log.commit:
-            self.log.advance(index, compact=self.remembers)
+            self.log.advance(index, compact=self.is_intact)
 
     def send_append_reply(self, leader: str, answer: AppendEntriesReply) -> None:
         """Send an append reply, wrapped in `WipedReply` while this server is recovering."""
-        self.node.send(leader, answer if self.remembers else WipedReply(self.node.boot, answer))
+        self.node.send(leader, answer if self.is_intact else WipedReply(self.node.boot, answer))
 
     @on(InstallSnapshot)
     def install(self, source: str, ask: InstallSnapshot) -> None:
@@ -259,10 +259,10 @@ class RaftServer(NodeComponent):
     def confirm(self, source: str, ask: ConfirmLeadership) -> None:
         """Answer a leadership check with the current term."""
         term, sent, origin = ask
-        if not self.remembers or self.is_foreign(origin):
+        if not self.is_intact or self.is_foreign(origin):
             return
         if term >= self.term:
-            self.hear_leader(source, term)
+            self.follow_leader(source, term)
         self.node.send(source, ConfirmLeadershipReply(self.term, sent))
 
     @on(Readmit)
@@ -270,8 +270,8 @@ class RaftServer(NodeComponent):
         """Finish recovery from a wipe, so that this server counts towards quorums again."""
         if news.term != self.term or news.boot != self.node.boot:
             return
-        if not self.remembers:
-            self.remembers = self.node.disk["remembers"] = True
+        if not self.is_intact:
+            self.is_intact = self.node.disk["remembers"] = True
             if not self.log.membership.voters:  # neither the log nor a snapshot contained a membership
                 self.log.rebase(news.at, news.members)
             self.log.store()

@@ -182,7 +182,7 @@ class Raft(Strategy):
         InstallSnapshot: lambda install: len(install.saved.image.states),
     }
     scenarios = (FuzzScenario({"reads": "lease"}, ("pause",)), FuzzScenario({}, ("cut", "crash"), ("transfer",)))
-    flights: ClassVar[Mapping[type, str]] = {
+    message_styles: ClassVar[Mapping[type, str]] = {
         RequestVote: "vote",
         AppendEntriesReply: "ack",
         ConfirmLeadership: "ack",
@@ -275,11 +275,11 @@ class Raft(Strategy):
             tr("strategies.raft-uncommitted", count=uncommitted) if uncommitted else "",
             tr("strategies.raft-in-snapshot", start=log.entries.start + 1) if log.saved else "",
             tr("strategies.raft-voters", membership=log.membership) if log.members != self.cluster.members else "",
-            "" if self.server.remembers else tr("strategies.raft-wiped-note"),
+            "" if self.server.is_intact else tr("strategies.raft-wiped-note"),
             self.server.status if isinstance(self.role, Leader) else "",
         )
 
-    moot = staticmethod(noop_reason)
+    why_no_effect = staticmethod(noop_reason)
     operate = staticmethod(apply_move)
 
     @classmethod

@@ -89,7 +89,7 @@ def _workload_mapping(level: Level) -> dict[str, str]:
             keys[parameter.name] = _format_parameter(parameter.takes, spec.parameters[parameter.name])
     if spec.parameters.get("roaming") is not None:
         keys["roaming"] = format_share(spec.parameters["roaming"])
-    if "retry" in WORKLOADS[spec.kind].habits:
+    if "retry" in WORKLOADS[spec.kind].client_settings:
         keys |= {"retry": str(spec.retry), "identity": "on" if spec.identity else "off"}
     return keys | {f: format_share(ppm) for f, ppm in spec.shares}
 

@@ -146,7 +146,7 @@ def _start_earlier(case: Level) -> Level:
 
 
 def _with_first_key(case: Level) -> Level:
-    key = f"{WORKLOADS[case.workload.kind].letter}0"
+    key = f"{WORKLOADS[case.workload.kind].key_prefix}0"
     return replace(case, requests=tuple(replace(request, key=key) for request in case.requests))
 
 

@@ -639,7 +639,7 @@ class Navigator:
         opponent = campaign.opponent
         analysis = DebriefAnalysis(
             ScoredRun(campaign.level, result), best=WinScore(run.stars, run.score) if previous_best.won else None,
-            unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
+            unlocked=campaign.unlocked, watched=message.watched, left=message.left, achievements=achievements,
             went_back=message.went_back, earlier=earlier, last_try=last_try,
             abandoned=abandoned.choices if abandoned else None,
             designs=self._attempts.designs(campaign.level, result.seed), level_tag=campaign.level_tag,

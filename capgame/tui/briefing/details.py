@@ -138,7 +138,7 @@ def _knob_rows(knob: PlanKnob, index: int, *, is_selected: bool) -> Iterator[tup
     if is_selected:
         about = knob.risk.text if knob.risk else knob.help
         note = punctuate("{}. {}", knob.costs, about) if knob.costs else about
-        mark = _FAILURE_MARKS[knob.risk.sin] if knob.risk else Span("", "data")
+        mark = _FAILURE_MARKS[knob.risk.failure_mode] if knob.risk else Span("", "data")
         yield "", [mark, Span(note, mark.fg)]
 
 
@@ -146,7 +146,7 @@ def _forecasts(forecasts: Sequence[FaultForecast]) -> StyledText:
     if not forecasts:
         return ""
     rows: Iterator[tuple[str, StyledText]] = (
-        ("" if index else forecast.scenario, [_FAILURE_MARKS[risk.sin], risk.text])
+        ("" if index else forecast.scenario, [_FAILURE_MARKS[risk.failure_mode], risk.text])
         for forecast in forecasts
         for index, risk in enumerate(forecast.risks)
     )

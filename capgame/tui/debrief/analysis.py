@@ -73,7 +73,7 @@ class DebriefAnalysis:
         unlocked: Collection[str],
         watched: bool = False,
         left: bool = False,
-        deeds: Sequence[Achievement] = (),
+        achievements: Sequence[Achievement] = (),
         went_back: bool = False,
         earlier: Sequence[RecentRun] = (),
         opponent: Opponent | None = None,
@@ -86,7 +86,7 @@ class DebriefAnalysis:
         result = run.result
         self.run, self.result, self.watched = run, result, watched
         self._best, self._unlocked, self._left = best, unlocked, left
-        self._achievements = tuple((achievement.name, achievement.description) for achievement in deeds)
+        self._achievements = tuple((achievement.name, achievement.description) for achievement in achievements)
         self._went_back, self.last_score = went_back, last_try.score if last_try else None
         self._abandoned = abandoned
         self._level_tag = level_tag
@@ -295,7 +295,7 @@ class DebriefAnalysis:
     def _build_report(self) -> DebriefView:
         report = debrief_view(
             self.run, self._best, self._unlocked, watched=self.watched,
-            left=self._left, account=self.account, luck=self._luck, deeds=self._achievements,
+            left=self._left, account=self.account, luck=self._luck, achievements=self._achievements,
             went_back=self._went_back,
         )  # fmt: skip
         return replace(report, level_number=self._level_tag or report.level_number)

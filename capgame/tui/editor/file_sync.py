@@ -65,7 +65,7 @@ class FileSync:
                 if not self._file.changed(self._text.text):  # it was saved while the draft was written
                     self._file.drop_draft()
             known = self._file.known
-            on_disk = await asyncio.to_thread(self._file.look)
+            on_disk = await asyncio.to_thread(self._file.poll)
             if on_disk is None or known is not self._file.known:  # or the author has saved over it meanwhile
                 continue
             if self._file.changed(self._text.text):
@@ -111,7 +111,7 @@ class FileSync:
             if on_disk is not None and on_disk != self._reported_contents:
                 self._report_conflict(on_disk)
                 return False
-            old_encoding = self._file.manuscript.encoding
+            old_encoding = self._file.content.encoding
             backup = self._file.save(text)
         except BadInput as error:
             self._report(sanitize(str(error)))
@@ -122,7 +122,7 @@ class FileSync:
             self._file.known,
         )
         notes = " " + tr("editor.theirs-kept", name=backup.name) if backup else ""
-        if self._file.manuscript.encoding != old_encoding:
-            notes += " " + tr("editor.encoding", encoding=self._file.manuscript.encoding.upper(), before=old_encoding)
+        if self._file.content.encoding != old_encoding:
+            notes += " " + tr("editor.encoding", encoding=self._file.content.encoding.upper(), before=old_encoding)
         self._report(join_sentences(tr("editor.saved"), notes.strip()))
         return True

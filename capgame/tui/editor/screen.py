@@ -117,7 +117,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self._status = ""
         self._warned_unsaved = False
         self._cursor_us = 0  # the simulated time that the cursor refers to
-        self._text = LevelTextArea(file.manuscript.text)
+        self._text = LevelTextArea(file.content.text)
         # An action to run once this text has been parsed. It is dropped if the text changes first.
         self._deferred_action: tuple[Callable[[], None], str] | None = (
             (self.action_lint, self._text.text) if lint_on_open else None

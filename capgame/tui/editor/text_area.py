@@ -135,7 +135,7 @@ class LevelTextArea(TextArea, inherit_bindings=True):
         breaks = self.wrapped_document.get_offsets(row)
         last = text.plain[breaks[-1] :] if breaks else text.plain
         free_width = self.wrap_width - cell_len(last) - 3
-        message = f"{errors[0].says}"
+        message = f"{errors[0].message}"
         if free_width >= _MIN_MESSAGE_WIDTH:
             text.append("  ")
             text.append(f"‹ {message}"[:free_width], self._token_styles.get("says"))

@@ -56,7 +56,7 @@ class BackgroundParser:
             await self._text_changed.wait()
             self._text_changed.clear()
             text = self._text()
-            result = await jobs.run(job(check_draft, self._file.manuscript.spelled(text), str(self._file.path)))
+            result = await jobs.run(job(check_draft, self._file.content.encode(text), str(self._file.path)))
             if result is None:  # this text may have killed the worker; the next one may not
                 self.error = tr("editor.text-unreadable")
             else:

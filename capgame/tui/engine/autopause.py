@@ -226,7 +226,7 @@ def groups_below_half(session: Session) -> dict[str, int]:
         if not is_group_out_of_sight(session, group)
     ]
     min_requests = sum(window.decided for _, _, window in windows) // SMALL_GROUP_DIVISOR
-    return {name: index for name, index, window in windows if window.fallen and window.decided > min_requests}
+    return {name: index for name, index, window in windows if window.is_outage and window.decided > min_requests}
 
 
 def _time_since_recovery_us(session: Session) -> int:

@@ -77,7 +77,7 @@ class RequestForm:
     def updated_text(self, answers: Mapping[str, str]) -> str:
         """Return the level's text with this request."""
         keys = {row: text.strip() for row, text in {"at": answers["at"], **answers}.items()}
-        residents = self._session.service.requests.residents
+        residents = self._session.service.requests.default_clients
         if not self._follower and keys.get("client") == residents.get(keys.get("from", ""), RESIDENT_NAMES[0]):
             del keys["client"]
         if keys.get("from") == self._session.cluster.geography.nodes[keys["to"]]:
@@ -100,7 +100,7 @@ class RequestForm:
             default_group = region if region in groups else groups[0]
             rows.append(FormRow("from", tr("requests.from-help"), default_group, groups, choices_only=True))
         if groups and not self._session.level.cluster.resource:
-            residents = service.requests.residents
+            residents = service.requests.default_clients
             earlier_clients = [request.client for request in earlier if request.client]
             names = tuple(dict.fromkeys((*residents.values(), *earlier_clients)))
             default_client = self._follower or residents.get(answers.get("from", region), names[0])
@@ -132,4 +132,4 @@ def _key_choices(workload: Workload) -> tuple[str, ...]:
     if workload.stocks:
         return workload.stocks[:MAX_LISTED_KEYS]
     count = workload.demand.parameters[workload.words.keys] or 0  # None with fresh keys
-    return DEFAULT_KEY, *(f"{workload.letter}{number}" for number in range(min(count, MAX_LISTED_KEYS)))
+    return DEFAULT_KEY, *(f"{workload.key_prefix}{number}" for number in range(min(count, MAX_LISTED_KEYS)))

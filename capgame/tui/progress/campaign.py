@@ -16,7 +16,6 @@ from capgame.errors import BadInput
 from capgame.game.config import configure_run, find_offer
 from capgame.game.placement import with_placement
 from capgame.game.results.schema import RunResult
-from capgame.game.runs import PlannedRun
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr, tr_prose
 from capgame.levels.catalogue import Catalogue, find_level, load_main_campaign
@@ -287,6 +286,7 @@ class Campaign:
         """The best run, if it can be played again here. Its level may have been edited since."""
         from capgame.game.operator.rules import check_move
         from capgame.game.past import RewindableRun
+        from capgame.game.runs import PlannedRun
 
         best = self.best_run
         if best is None or self.backend or not self._nights.allows(best.choices.seed):
@@ -370,7 +370,7 @@ class Campaign:
 
         titles = {level_key(level): tr_prose(level.title) for level in self._known_levels}
         return achievement_views(
-            {achievement: titles.get(level, level) for achievement, level in self.progress.deeds.items()}
+            {achievement: titles.get(level, level) for achievement, level in self.progress.achievements.items()}
         )
 
     def record_result(
@@ -401,7 +401,7 @@ class Campaign:
                 acts[candidate.act] = (*acts.get(candidate.act, ()), self.progress.best(candidate.id).stars)
         tries = self.progress.tries(self.key)
         run = RunEvidence(ScoredRun(level, result), tries, best.played, best.won, frozenset(won_with), acts)
-        earned = new_achievements(run, self.progress.deeds)
+        earned = new_achievements(run, self.progress.achievements)
         self.progress.earn([achievement.id for achievement in earned], result, self.key)
         return earned
 

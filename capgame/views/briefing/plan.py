@@ -84,7 +84,7 @@ def _plan_knob(config: RunConfig, part: RunConfig, name: str, *, tried: bool) ->
         value=text,
         costs=_describe_latency_cost(part, knob),
         # a favourable note would give the answer away
-        risk=risk if tried and risk and risk.sin is not FailureMode.NONE else None,
+        risk=risk if tried and risk and risk.failure_mode is not FailureMode.NONE else None,
         sentence=_describe_knob(config.level, full_name, text, knob),
     )
 
@@ -129,7 +129,7 @@ def _extra_latency_us(
     config: RunConfig, geography: Geography, name: str, values: list[KnobValue], group: str, f: str
 ) -> int:  # fmt: skip
     def latency_us(knobs: Mapping[str, KnobValue]) -> int:
-        return config.strategy.good_day(geography, knobs, group, f).total_us
+        return config.strategy.baseline_latency(geography, knobs, group, f).total_us
 
     return latency_us(config.knobs) - min(latency_us(config.knobs | {name: value}) for value in values)
 
@@ -140,7 +140,7 @@ def baseline_latency_views(config: RunConfig) -> tuple[BaselineLatencyView, ...]
         BaselineLatencyView(
             f"{part.product} {group}".strip(),
             f,
-            part.strategy.good_day(geography, part.knobs, group, f),
+            part.strategy.baseline_latency(geography, part.knobs, group, f),
             part.level.deadline_us[f],
         )
         for part in config.parts

@@ -65,7 +65,7 @@ class ClusterLayout:
         reason = as_reason(op.why)
         blamed = () if reason is None else tuple(reason.params.values())
         ended = op.ended or op.at
-        leaders = [reign.node for reign in self._service.cluster.takeovers if reign.at <= ended][-1:]
+        leaders = [leadership.node for leadership in self._service.cluster.takeovers if leadership.at <= ended][-1:]
 
         def relevance(other: str) -> tuple[bool, ...]:
             separated = self.separated(node, other, ended)

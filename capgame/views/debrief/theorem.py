@@ -51,7 +51,7 @@ def _count_in_product(service: Service) -> int | None:
         return None
     charged = {charge.anomaly.operations[0] for charge in service.judge.charges if charge.price}
     operations = service.judge.history.operations
-    anomalies = replay_anomalies(workload.referee(STRICT_MODEL), operations, CheckBudget.of(len(operations)))
+    anomalies = replay_anomalies(workload.online_checker(STRICT_MODEL), operations, CheckBudget.of(len(operations)))
     stale = {anomaly.operations[0] for anomaly in anomalies if anomaly.kind in STALE_KINDS}
     return len((stale & reads) - charged)
 

@@ -186,10 +186,17 @@ class DebriefView:
 
 
 def debrief_view(
-    run: ScoredRun, best: WinScore | None = None,
-    unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
-    account: Account | None = None, luck: str = "", deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
-) -> DebriefView:  # fmt: skip
+    run: ScoredRun,
+    best: WinScore | None = None,
+    unlocked: Collection[str] | None = None,
+    *,
+    watched: bool = False,
+    left: bool = False,
+    account: Account | None = None,
+    luck: str = "",
+    achievements: tuple[tuple[str, str], ...] = (),
+    went_back: bool = False,
+) -> DebriefView:
     """Build the view of a result. `best` is the best earlier win; `unlocked` names the offers to list (None: all).
 
     Without an `account`, or with one that has no items yet, it only counts the harms.
@@ -236,7 +243,7 @@ def debrief_view(
         moves=tuple(MoveMark(move.at_us, move.text, True) for move in result.moves_done),
         offers=offers,
         hints=tuple(map(tr_prose, level.hints)),
-        achievements=deeds,
+        achievements=achievements,
         cause=tr_prose(cause_for_seed(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
         rewound=went_back,

@@ -157,7 +157,7 @@ def try_script_on(puzzle: Puzzle, script: FaultScript, name: str) -> StrategyTri
     """Run the script against another strategy. Return None if that strategy cannot serve the level."""
     level = puzzle.level
     try:
-        other = build_puzzle(level, strategy=name, claims=() if level.chair else (ANY_CLAIM,))
+        other = build_puzzle(level, strategy=name, claims=() if level.puzzle_spec else (ANY_CLAIM,))
     except BadInput:
         return None
     other = replace(other, level=replace(other.level, duration_us=level.duration_us, seed=level.seed))

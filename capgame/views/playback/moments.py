@@ -63,8 +63,8 @@ def _advance_and_collect_flights(
 ) -> list[MessageInFlight]:
     """Advance the session to `until` and return the messages that were in flight between nodes in that interval.
 
-    The links are watched directly because `service.flights` keeps only the latest messages, which under load cover a
-    fraction of a second.
+    The links are watched directly because `service.recent_messages` keeps only the latest messages, which under load
+    cover a fraction of a second.
     """
     flights = [flight for flight in service.recent_messages if flight[3] >= session.now]
     for (source, target), link in service.cluster.network.links.items():

@@ -106,7 +106,7 @@ def _noop_reason(known: KnownState, move: Move) -> str:
         return why
     if known.hides_something and _depends_on_hidden_state(known, move):
         return ""
-    return operator.moot(move) if _is_complete(move) else ""
+    return operator.why_no_effect(move) if _is_complete(move) else ""
 
 
 def _depends_on_hidden_state(known: KnownState, move: Move) -> bool:

@@ -56,7 +56,7 @@ class KnownState:
 
     def is_probed(self, name: str) -> bool:
         """Return whether a probe currently shows the node's true state."""
-        probed_at = self.session.operator.effects.looks.get(name)
+        probed_at = self.session.operator.effects.probed_at.get(name)
         return probed_at is not None and self.session.now - probed_at < PROBE_VISIBILITY_US
 
     def is_silenced(self, name: str) -> bool:

@@ -272,11 +272,11 @@ def puzzle_list_entries(
     return tuple(
         PuzzleListEntry(
             tr_prose(level.title),
-            tr_prose(level.chair.claim),
+            tr_prose(level.puzzle_spec.claim),
             won.get(level.id, 0),
             tr_prose(level.story),
             unlock_hint(level),
         )
         for level in levels
-        if level.chair is not None
+        if level.puzzle_spec is not None
     )

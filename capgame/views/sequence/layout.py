@@ -210,7 +210,9 @@ class SurroundingEvents:
         ]
         # A fault that breaks a protocol's assumption often comes early and shows late. Keep it, or the story is
         # unclear.
-        return [active for active in faults if active in faults[-MAX_FAULTS_SHOWN:] or active.fault.spec.defies]
+        return [
+            active for active in faults if active in faults[-MAX_FAULTS_SHOWN:] or active.fault.spec.violated_assumption
+        ]
 
     def fault_steps(self, faults: Sequence[ActiveFault], ops: Sequence[Operation]) -> Iterator[SequenceStep]:
         """Yield a step for the start of each fault, on the lifelines of its nodes.

@@ -193,7 +193,7 @@ def long_round_trips(session: Session, links: Sequence[tuple[str, str]]) -> tupl
 
 
 def flight_views(session: Session, visibility: VisibilityFilter) -> tuple[FlightView, ...]:
-    kinds = session.service.config.strategy.flights
+    kinds = session.service.config.strategy.message_styles
     oldest = session.now - FLIGHT_LINGER_US
     flights = (
         FlightView(source, target, kinds.get(type(body), "ack" if call_id < 0 else "data"), sent, arrives, lost)
@@ -207,7 +207,7 @@ def monitor_site_views(session: Session, visibility: VisibilityFilter) -> tuple[
     """Return the monitor's external sites and the nodes that each cannot reach. In fog only the console's is shown."""
     views = []
     console_site = None if visibility.shows_protocol else console_monitor(session.cluster)
-    for name, machine in session.cluster.seats.items():
+    for name, machine in session.cluster.monitor_machines.items():
         site = machine.node.part(SiteMonitor) if machine.node is not None else None
         if site is not None and console_site in (None, site):
             missed = tuple(peer for peer in site.report().missed if peer in session.cluster.machines)

@@ -93,7 +93,12 @@ def verb_views(session: Session, nodes: tuple[NodeView, ...]) -> tuple[VerbView,
 def is_risky_by_default(knob: Knob) -> bool:
     """Return whether a switch is on unless it is set, and then allows wrong answers. Its default needs mentioning."""
     risk = knob.risks.get(knob.default)
-    return isinstance(knob, Switch) and knob.default == "on" and risk is not None and risk.sin is FailureMode.WRONG
+    return (
+        isinstance(knob, Switch)
+        and knob.default == "on"
+        and risk is not None
+        and risk.failure_mode is FailureMode.WRONG
+    )
 
 
 def _is_futile(session: Session, verb: Verb, nodes: tuple[NodeView, ...]) -> bool:

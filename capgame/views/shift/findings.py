@@ -17,7 +17,7 @@ from capgame.views.shift.visibility import VisibilityFilter
 
 def has_active_probe(session: Session) -> bool:
     """Return whether a recent probe is revealing a node in the fog."""
-    looks = session.operator.effects.looks.values()
+    looks = session.operator.effects.probed_at.values()
     return any(session.now - at < PROBE_VISIBILITY_US for at in looks) and not VisibilityFilter(session).shows_protocol
 
 
@@ -61,7 +61,7 @@ def _describe_unused_clock_nodes(session: Session, faults: Sequence[ActiveFault]
 
 def _probe_reports(session: Session) -> list[str]:
     """Return a report for each node probed at this instant, with its load and resync progress."""
-    probe_times = session.operator.effects.looks
+    probe_times = session.operator.effects.probed_at
     reports = []
     for node in (node for node in node_views(session) if probe_times.get(node.name) == session.now):
         load = tr("trouble.load-of", node=node.name, parts=node.load_parts) if node.load_parts else ""

@@ -25,7 +25,7 @@ def describe_detour(session: Session, group: str, node: str) -> str:
         return ""
     geography = session.cluster.geography
     routed_us = latency_at_node_us(session.service, group, node, f)
-    home_us = config.strategy.good_day(geography, config.knobs, group, f).total_us
+    home_us = config.strategy.baseline_latency(geography, config.knobs, group, f).total_us
     if routed_us < home_us + MILLISECOND_US:
         return ""
     return tr("plan.detour", time=format_ms(routed_us), operation=tr_term(f), usual=format_bare_ms(home_us))

@@ -57,11 +57,11 @@ def describe_load_parts(session: Session, service: Service, name: str) -> str:
     Return "" unless the node was just probed, has limited capacity, and either leads or has a backlog.
     """
     machine = service.cluster.machines[name]
-    probed_at = session.operator.effects.looks.get(name, -PROBE_VISIBILITY_US)
+    probed_at = session.operator.effects.probed_at.get(name, -PROBE_VISIBILITY_US)
     limited = service.cluster.geography.capacity.service_us
     if session.now - probed_at >= PROBE_VISIBILITY_US or not limited or machine.queue is None or not machine.up:
         return ""
-    if not service.statuses()[name].leads and not machine.queue.strained:
+    if not service.statuses()[name].leads and not machine.queue.is_over_half_full:
         return ""
     work = _count_arrivals(machine.queue, session.now - LOAD_WINDOW_S * SECOND_US, service.config.strategy.resync_work)
     rates = {part: round(weight / LOAD_WINDOW_S) for part, weight in work.items()}
@@ -75,7 +75,7 @@ def _count_arrivals(queue: ServiceQueue, since: int, resync_work: tuple[type, ..
     """Sum the work that arrived after `since`, by part. As on a real server, a retry without an id looks new."""
     work: Counter[str] = Counter()
     asked: set[tuple[QueueRecipient, int]] = set()  # membership tests only
-    for at, home, body, weight in queue.knocks:
+    for at, home, body, weight in queue.recent_arrivals:
         if isinstance(body, Read | Write):
             work[RETRIES if (home, body.identity) in asked else NEW_REQUESTS] += at > since
             work[DEPENDENCIES] += (weight - 1) * (at > since)

@@ -79,7 +79,9 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
     broken, missing_data = describe_broken_contract(session, status)
     spans = fault_spans(session, visibility.shows_fault)
     # A reign is one node's time as leader. The first is no change of leader.
-    recent_reigns = [reign for reign in session.cluster.reigns[1:] if reign.at > now - LEADER_CHANGE_WINDOW_US]
+    recent_leaderships = [
+        leadership for leadership in session.cluster.leaderships[1:] if leadership.at > now - LEADER_CHANGE_WINDOW_US
+    ]
     return ObservedState(
         product=session.service.name,
         since=now - GROUP_WINDOW_US,
@@ -93,7 +95,7 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
         faults=tuple(_known_faults(session, visibility, spans)),
         sees_every_role=visibility.shows_protocol and not any(node.seen_us_ago for node in nodes.values()),
         sees_wrong_answers=visibility.shows_wrong_answers,
-        leader_changes=len(recent_reigns) if visibility.shows_protocol else 0,
+        leader_changes=len(recent_leaderships) if visibility.shows_protocol else 0,
         was_forced=any(record.done and record.move.verb == MoveKind.FORCE for record in session.operator.records),
         absent_holder=_absent_holder(session, visibility),
         loss=_loss(session, status),
@@ -136,7 +138,7 @@ def _group_view(session: Session, name: str) -> GroupView:
     window = session.judge.meters.group_window(name, session.now)
     undrained = [node for node in clients.unrouted_nodes if not session.cluster.machines[node].drained]
     asked = (clients.route,) if clients.route else undrained or clients.home
-    workers = tuple(clients.everybody.values()) if isinstance(clients, LockWorkers) else ()
+    workers = tuple(clients.by_name.values()) if isinstance(clients, LockWorkers) else ()
     return GroupView(
         name=name,
         region=name,

@@ -95,7 +95,7 @@ def watched_key(session: Session) -> str:
                 (op.key for op in later if op.f not in READ_OPERATIONS and op.completion is OK and not op.no), ""
             ):
                 return key
-    return f"{workload.letter}0"
+    return f"{workload.key_prefix}0"
 
 
 def _displayed_state(service: Service, replica: Strategy, key: str) -> State:

@@ -88,7 +88,7 @@ class VisibilityFilter:
             return tuple(self._unreached(node) if node.name in self.out_of_sight else node for node in nodes)
         session = self._session
         monitor = console_monitor(session.cluster)
-        probe_times = session.operator.effects.looks
+        probe_times = session.operator.effects.probed_at
         ends = [sighting.vitals.last for sighting in monitor.sightings.values()] if monitor is not None else []
         probed = {name for name, at in probe_times.items() if session.now - at < PROBE_VISIBILITY_US}
         newest = max(ends, default=0)
@@ -114,7 +114,7 @@ class VisibilityFilter:
         if not self.fog:
             return None if self.out_of_sight else workload_panel(session.service)
         monitor = console_monitor(session.cluster)
-        probe_times = session.operator.effects.looks
+        probe_times = session.operator.effects.probed_at
         sightings = dict(monitor.sightings) if monitor is not None else {}
         for name, at in probe_times.items():
             node = session.cluster.machines[name].node

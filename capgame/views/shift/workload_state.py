@@ -122,7 +122,7 @@ def count_unspread_updates(service: Service, name: str) -> int:
 
 def _key_states(service: Service, node: Strategy) -> Iterable[Any]:
     keys: int = service.workload.demand.parameters[service.workload.words.keys]
-    letter = service.workload.letter
+    letter = service.workload.key_prefix
     return [node.copy_of(f"{letter}{index}") for index in range(keys)]
 
 
@@ -135,10 +135,10 @@ def _amount_in_state(state: Any) -> int:
 
 def _lock_rows(service: Service) -> Iterable[WorkloadRow]:
     """Yield a row per lock: its holder according to the leader, and any other workers that believe they hold it."""
-    workers = [worker for crew in service.worker_groups for worker in crew.everybody.values()]
+    workers = [worker for worker_group in service.worker_groups for worker in worker_group.by_name.values()]
     node = service.cluster.machines[service.leader_name()].node
     for index in range(service.workload.demand.parameters[service.workload.words.keys]):
-        key = f"{service.workload.letter}{index}"
+        key = f"{service.workload.key_prefix}{index}"
         lock = node.copy_of(key) if isinstance(node, Strategy) else None
         if not isinstance(lock, LockState) or node is None:
             yield WorkloadRow(key, tr("things.unknown"))

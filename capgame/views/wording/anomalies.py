@@ -209,7 +209,7 @@ def _describe_key(workload: WorkloadSpec, operation: Operation) -> str:
     if _key_count(workload) == 1:
         return thing or tr("trouble.the-only", thing=tr_term(words.key))
     noun = without_determiner(thing) or tr_term(words.key)
-    return f"{noun} {operation.key.removeprefix(WORKLOADS[workload.kind].letter)}"
+    return f"{noun} {operation.key.removeprefix(WORKLOADS[workload.kind].key_prefix)}"
 
 
 def _describe_register(workload: WorkloadSpec, key: str, thing: str) -> str:

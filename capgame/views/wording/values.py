@@ -85,7 +85,7 @@ def format_feed(service: Service, post: int | None, friends: int | None) -> str:
 def stored_keys(service: Service) -> list[str]:
     """Return the keys under which replicas store the data; none if every write has a key of its own."""
     workload = service.workload
-    names = (f"{workload.letter}{index}" for index in range(workload.demand.parameters[workload.words.keys] or 0))
+    names = (f"{workload.key_prefix}{index}" for index in range(workload.demand.parameters[workload.words.keys] or 0))
     return [key for name in names for key in workload.sequential.keys(workload.final, name, None)]
 
 

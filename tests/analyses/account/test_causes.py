@@ -153,7 +153,7 @@ score: {uptime: 10%, contracts: [no-lost-writes]}
 def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
     level = load_text(BOOTS)
     run = run_level(level, moves=("1s promote n2", "1s route a n2", "9s promote n3"))
-    assert [reign.node for reign in run.service.cluster.reigns] == ["n1", "n2", "n1", "n3"]
+    assert [reign.node for reign in run.service.cluster.leaderships] == ["n1", "n2", "n1", "n3"]
     assert quote("mechanisms.lossy-failover", node="n3", acknowledger="n2") in QuotableText(views_of(run)[0].why)
     lines = [line.text for line in logged_lines(run.session) if quote("console.leads") in QuotableText(line.text)]
     assert [text.split()[0] for text in lines] == ["n2", "n3"]
@@ -161,7 +161,7 @@ def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
 
 def test_primary_reboot_is_not_a_takeover():
     cluster = run_level(load_text(BOOTS), until_us=8_000_000).session.cluster
-    assert [reign.node for reign in cluster.reigns] == ["n1", "n1"]
+    assert [reign.node for reign in cluster.leaderships] == ["n1", "n1"]
     assert len(cluster.takeovers) == 1
 
 

@@ -142,7 +142,7 @@ def test_without_reports_the_ledger_is_not_exact_if_a_leader_restarts_and_keeps_
 
         @on(Write)
         def write(self, source, write):
-            if not self.cluster.reigns:
+            if not self.cluster.leaderships:
                 self.take_lead(1)
             self.values[write.key] = write.value
             return Ok(write.value, self.name)

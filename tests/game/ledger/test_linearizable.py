@@ -86,7 +86,7 @@ def workload_of(text):
 
 
 def charged(text, operations):
-    checker = workload_of(text).referee("linearizable")
+    checker = workload_of(text).online_checker("linearizable")
     return [anomaly.operations[0] for anomaly in replay_anomalies(checker, operations, unlimited_budget())]
 
 

@@ -51,7 +51,7 @@ def test_lost_write_is_found_after_the_shift() -> None:
 def test_attack_script_is_saved_as_a_playable_level() -> None:
     text = script_to_level_text(puzzle(LEASE), script(f"[{WATCH}, {CUT}]"), "kept")
     level = load_text(text)
-    assert (level.id, level.chair) == ("kept", None)
+    assert (level.id, level.puzzle_spec) == ("kept", None)
     assert run_level(level).result.counts["stale-read"]
 
 

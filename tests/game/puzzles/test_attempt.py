@@ -89,7 +89,7 @@ def test_invalid_saved_faults_are_skipped() -> None:
 def test_par_script_of_every_puzzle_can_be_built_with_player_actions() -> None:
     for level in load_all_puzzles():
         attempt = PuzzleAttempt(build_puzzle(level))
-        for fault in level.chair.script if level.chair else ():
+        for fault in level.puzzle_spec.script if level.puzzle_spec else ():
             tries = (
                 attempt.add_fault(word).aim_at(fault.target).start_at(fault.at)
                 for word in range(len(attempt.puzzle.menu))

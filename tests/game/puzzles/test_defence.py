@@ -30,7 +30,7 @@ from tests.game.puzzles.clusters import LEASE, script
 from tests.support.quotes import QuotableText, quote
 
 WATCH = find_level("the-slow-watch")
-PAR = WATCH.chair.script
+PAR = WATCH.puzzle_spec.script
 DEARER = (*PAR, *script("[{at: 12s, for: 1s, pause: n3}]"))
 IN_VAIN = script("[{at: 3s, cut: n1 | *}]")
 
@@ -42,12 +42,12 @@ def code(faults, *moves):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("puzzle", [one for one in load_all_puzzles() if one.chair.par], ids=lambda one: one.id)
+@pytest.mark.parametrize("puzzle", [one for one in load_all_puzzles() if one.puzzle_spec.par], ids=lambda one: one.id)
 def test_undefended_attack_gives_the_anomaly_that_the_attacker_saw(puzzle):
-    level = build_defence_level(puzzle, puzzle.chair.script)
+    level = build_defence_level(puzzle, puzzle.puzzle_spec.script)
     result = run_level(level).result
-    seen = run_attack(build_puzzle(puzzle), puzzle.chair.script).violation
-    assert (level.is_attack, level.is_puzzle, attack_price(level)) == (True, False, puzzle.chair.par)
+    seen = run_attack(build_puzzle(puzzle), puzzle.puzzle_spec.script).violation
+    assert (level.is_attack, level.is_puzzle, attack_price(level)) == (True, False, puzzle.puzzle_spec.par)
     assert not result.won
     assert first_forbidden_answer(ScoredRun(level, result)).kind == seen.kind
     assert seen.sentence in [wrong.sentence for wrong in result.anomalies]

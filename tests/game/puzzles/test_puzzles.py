@@ -18,8 +18,8 @@ PUZZLES = [level.id for level in load_all_puzzles()]
 
 def chair_of(name: str) -> tuple[Puzzle, PuzzleSpec]:
     level = find_level(name)
-    assert level.chair is not None
-    return build_puzzle(level), level.chair
+    assert level.puzzle_spec is not None
+    return build_puzzle(level), level.puzzle_spec
 
 
 def broken(puzzle: Puzzle, script: FaultScript) -> ClaimViolation | None:

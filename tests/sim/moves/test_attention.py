@@ -33,8 +33,8 @@ def test_a_second_payment_does_not_restart_the_refill() -> None:
 
 def test_refund_never_exceeds_the_attention_budget() -> None:
     purse = Attention.full(3, REFILL).spend(2, 0)
-    assert purse.give_back(2, 2 * SECOND).have == 3
-    assert purse.give_back(2, 25 * SECOND).have == 3
+    assert purse.refunded(2, 2 * SECOND).have == 3
+    assert purse.refunded(2, 25 * SECOND).have == 3
 
 
 def test_affords_at_gives_the_time_when_a_move_becomes_affordable() -> None:
@@ -63,7 +63,7 @@ def test_attention_stays_between_zero_and_the_budget(
     for wait, cost, back in steps:
         now += wait
         if back:
-            purse = purse.give_back(cost, now)
+            purse = purse.refunded(cost, now)
         elif purse.affords(cost, now):
             purse = purse.spend(cost, now)
         assert 0 <= purse.at(now).have <= budget

@@ -61,7 +61,7 @@ def test_mending_a_degraded_link_leaves_other_links_unchanged() -> None:
     faults = ("at: 4s, link: us <-> eu, delay: 100ms", "at: 5s, link: n1 -> n4, loss: 30%", "at: 6s, cut: n1 | n5")
     run = play(level("raft", faults=faults), "7s mend n1 n4", until_s=19.5)
     links = run.session.cluster.network.links
-    assert not links["n1", "n4"].troubled
+    assert not links["n1", "n4"].is_impaired
     assert links["n2", "n4"].trouble.delay_us == 100_000
     assert links["n1", "n5"].down
     assert [active.fault.word for active in run.session.nemesis.active] == ["link", "cut"]

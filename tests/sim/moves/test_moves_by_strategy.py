@@ -103,7 +103,7 @@ def test_raft_reconfigure_changes_the_voters() -> None:
 
 def test_promote_starts_a_new_reign() -> None:
     run = play(level("primary-backup"), "6s promote n2", until_s=9)
-    assert [reign.node for reign in run.session.cluster.reigns] == ["n1", "n2"]
+    assert [reign.node for reign in run.session.cluster.leaderships] == ["n1", "n2"]
 
 
 def test_chain_reconfigure_sets_the_requested_chain() -> None:

@@ -212,7 +212,7 @@ def test_skews_add_and_survive_a_clock_correction() -> None:
     clock, seen = lab.cluster.machines["n2"].clock, []
     for _ in range(4):
         lab.advance(S)
-        clock.set_right()
+        clock.reset_wall_clock()
         seen.append(clock.wall - clock.now)
     assert seen == [300_000, 200_000, -100_000, 0]
 
@@ -223,7 +223,7 @@ def test_corrected_jump_is_not_undone_again_when_its_fault_ends() -> None:
     lab.advance(2 * S)
     clock = lab.cluster.machines["n2"].clock
     assert clock.wall - clock.now == 45 * S
-    clock.set_right()
+    clock.reset_wall_clock()
     lab.advance(2 * S)
     assert clock.wall - clock.now == 0
 

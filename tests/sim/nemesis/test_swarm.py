@@ -50,7 +50,7 @@ def test_generated_script_uses_a_limited_subset_of_fault_kinds() -> None:
 
 def test_faults_that_break_protocol_assumptions_are_opt_in() -> None:
     gentle = {fault_keyword(kind) for kind in swarm_kinds()}
-    assert not any(FAULTS[word].defies for word in gentle)
+    assert not any(FAULTS[word].violated_assumption for word in gentle)
     assert {fault_keyword(kind) for kind in swarm_kinds(defying=True)} == set(FAULTS) - {
         "lose",
         "hold",

@@ -54,7 +54,7 @@ class FlagsWorkload(Workload):
     def question(self, arrival, group, process):
         return self.pick(arrival.draw, group), None if arrival.f == "read" else self.next_number()
 
-    def referee(self, model, context=None):
+    def online_checker(self, model, context=None):
         return FlagsChecker()
 
     def finish(self, ending):

@@ -72,7 +72,7 @@ def test_keys_are_uniform_and_only_updates_have_arguments(kind: str) -> None:
     it, found = workload(kind), arrivals_of(kind)
     operations = [(arrival.f, *asked(it, arrival)) for arrival in found]
     tally = Tally(key for f, key, _ in operations if f != "post")
-    assert set(tally) == {f"{it.letter}{n}" for n in range(4)}
+    assert set(tally) == {f"{it.key_prefix}{n}" for n in range(4)}
     assert max(tally.values()) < 1.4 * min(tally.values())
     assert all((argument is None) == (f in READ_OPERATIONS) for f, _, argument in operations)
 
@@ -81,8 +81,8 @@ def test_keys_are_uniform_and_only_updates_have_arguments(kind: str) -> None:
 def test_hot_key_gets_its_share_and_other_keys_are_uniform(kind: str) -> None:
     it, found = workload(kind, hot=700_000), arrivals_of(kind)
     tally = Tally(key for f, key in ((arrival.f, asked(it, arrival)[0]) for arrival in found) if f != "post")
-    assert tally[f"{it.letter}0"] / tally.total() == pytest.approx(0.7, abs=0.04)
-    cold = [tally[f"{it.letter}{n}"] for n in (1, 2, 3)]
+    assert tally[f"{it.key_prefix}0"] / tally.total() == pytest.approx(0.7, abs=0.04)
+    cold = [tally[f"{it.key_prefix}{n}"] for n in (1, 2, 3)]
     assert max(cold) < 1.6 * min(cold)
 
 
@@ -99,7 +99,7 @@ def test_regions_share_keys_if_there_are_fewer_keys_than_regions(kind: str) -> N
     first = {"counter": "keys", "cart": "carts", "bank": "accounts", "tickets": "events", "feed": "users"}[kind]
     it = workload(kind, roaming=250_000, **{first: 1})
     assert {asked(it, arrival, group=group)[0] for arrival in arrivals_of(kind)[:50] for group in GROUPS} == {
-        f"{it.letter}0"
+        f"{it.key_prefix}0"
     }
 
 

@@ -15,7 +15,7 @@ from tests.support.quotes import QuotableText, quote
 def judge_events(*events: tuple[int, str, str, int]) -> tuple[RegisterWorkload, list[Operation], list[object]]:
     """Run (process, f, key, value) operations one after another through the live sequential checker."""
     workload = RegisterWorkload(WorkloadConfig({"keys": 2}, ("us",), {"read": 500_000, "write": 500_000}))
-    referee = workload.referee("sequential", no_context)
+    referee = workload.online_checker("sequential", no_context)
     history, charges = History(), []
     for number, (process, f, key, value) in enumerate(events, 1):
         op = Operation(number, process, "us", f, key, None if f == "read" else value, number * 10, -1, 100)
@@ -55,5 +55,5 @@ def test_stale_read_is_allowed_under_sequential_consistency() -> None:
 
 def test_causal_model_does_not_require_a_total_order() -> None:
     workload, operations, _ = judge_events(*MISSED)
-    workload.referee("causal", no_context)
+    workload.online_checker("causal", no_context)
     assert workload.finish(FinalState(operations, FINALS)) == []

@@ -41,7 +41,7 @@ ResolveRole = Callable[[str], str]
 Draw = Callable[[], float]  # returns a random number in [0, 1)
 
 
-def bind_placeholders(cut: Cut, topology: Topology, whois: ResolveRole, draw: Draw) -> Cut:
+def bind_placeholders(cut: Cut, topology: Topology, resolve_role: ResolveRole, draw: Draw) -> Cut:
     """Return the cut with `leader`, `primary`, `halves` and `majority` replaced by actual nodes."""
     match cut:
         case RandomHalvesCut():
@@ -49,20 +49,22 @@ def bind_placeholders(cut: Cut, topology: Topology, whois: ResolveRole, draw: Dr
         case RandomMajorityCut():
             return _random_split(topology.nodes, (len(topology.nodes) - 1) // 2, draw)
         case SymmetricCut(sides):
-            return SymmetricCut(tuple(_bind_roles(side, whois) for side in sides))
+            return SymmetricCut(tuple(_bind_roles(side, resolve_role) for side in sides))
         case OneWayCut(source, target):
-            return OneWayCut(_bind_roles(source, whois), _bind_roles(target, whois))
+            return OneWayCut(_bind_roles(source, resolve_role), _bind_roles(target, resolve_role))
         case BridgeCut(left, middle, right):
-            return BridgeCut(_bind_roles(left, whois), _bind_roles(middle, whois), _bind_roles(right, whois))
+            return BridgeCut(
+                _bind_roles(left, resolve_role), _bind_roles(middle, resolve_role), _bind_roles(right, resolve_role)
+            )
         case RingCut(nodes):
-            return RingCut(_bind_roles(nodes, whois))
+            return RingCut(_bind_roles(nodes, resolve_role))
 
 
-def resolve_machines(side: CutSide, topology: Topology, whois: ResolveRole) -> tuple[str, ...]:
+def resolve_machines(side: CutSide, topology: Topology, resolve_role: ResolveRole) -> tuple[str, ...]:
     """Return the nodes that `side` names, in the topology's order, followed by the lock holder if it is named."""
     nodes = [name for name in side if name.text != HOLDER]
-    named = {end for name in _bind_roles(tuple(nodes), whois) for end in topology.endpoints(name.text)}
-    holder = whois(HOLDER) if len(nodes) < len(side) else ""
+    named = {end for name in _bind_roles(tuple(nodes), resolve_role) for end in topology.endpoints(name.text)}
+    holder = resolve_role(HOLDER) if len(nodes) < len(side) else ""
     return (*(node for node in topology.nodes if node in named), *((holder,) if holder else ()))
 
 

@@ -27,7 +27,7 @@ class RequestSource:
 
     def start_episode(self, number: int) -> None:
         stocks = self._workload.stocks
-        self._key = stocks[number % len(stocks)] if stocks else f"{self._workload.letter}{number}"
+        self._key = stocks[number % len(stocks)] if stocks else f"{self._workload.key_prefix}{number}"
         self._written.clear()
 
     def send(self, node: str, at: int, *, is_read: bool) -> None:

@@ -29,7 +29,7 @@ def generate_workload(rng: CaseRng, workload: type[Workload], retries: tuple[int
     values["roaming"] = rng.choice((None, None, 300_000))
     identity = not rng.chance(3)
     shares, retry = _generate_shares(rng, workload), rng.choice(retries)
-    if not workload.habits:  # its clients neither retry nor roam
+    if not workload.client_settings:  # its clients neither retry nor roam
         retry, identity = 0, True
         del values["roaming"]
     return WorkloadSpec(workload.id, values.get("keys"), shares, retry, identity, values)
@@ -63,7 +63,7 @@ def generate_customers(rng: CaseRng, cluster: ClusterSpec, workload: type[Worklo
 
     Lock workloads get lower rates, because each waiting client polls ten times a second.
     """
-    rate_choices = (0, 4, 4, 8, 8, 15, 15, 50) if workload.habits else (0, 1, 2, 4, 4, 8)
+    rate_choices = (0, 4, 4, 8, 8, 15, 15, 50) if workload.client_settings else (0, 1, 2, 4, 4, 8)
     rates = [rng.choice(rate_choices) for _ in cluster.regions]
     rates[0] = rates[0] or 8
     regions = [

@@ -15,9 +15,9 @@ from capgame.views.shift.view import NodeState
 def lock_pictures(sight: Sight) -> Iterator[CopyPicture]:
     """Yield a picture of each replica with a cell for each lock, named for the worker that holds it there."""
     keys = sight.keys
-    crews = [crew.everybody.values() for crew in sight.service.worker_groups]
-    workers = {worker.process: worker.name for crew in crews for worker in crew}
-    if len(crews) == 1:  # the region's name tells nothing
+    worker_groups = [worker_group.by_name.values() for worker_group in sight.service.worker_groups]
+    workers = {worker.process: worker.name for worker_group in worker_groups for worker in worker_group}
+    if len(worker_groups) == 1:  # the region's name tells nothing
         workers = {process: name.rpartition("-")[2] for process, name in workers.items()}
     states = {node: sight.probe.states(node, keys) for node in sight.nodes}
     states = {node: locks for node, locks in states.items() if all(isinstance(lock, LockState) for lock in locks)}

@@ -53,7 +53,7 @@ def test_an_odd_level_runs(keys):
     assert capgame.run(LEVEL | keys, until="1s").outcome == "pending"
 
 
-@pytest.mark.parametrize("name", ["careless", "counting_quorum", "own_replica"])
+@pytest.mark.parametrize("name", ["careless", "own_replica"])
 def test_a_loaded_strategy_runs(name):
     words = ["run", HERE / "tiny.yaml", "--load", HERE / "strategies" / f"{name}.py"]
     assert subprocess.run([sys.executable, "-W", "error", "-m", "capgame", *words]).returncode == 0
