@@ -35,7 +35,7 @@ _HANGUL = re.compile(r"[\u1100-\u11ff\u3130-\u318f\uac00-\ud7ff]")
 _FULL_STOP = re.compile(r"\.(?= )|\u3002(?![\u201d\uff09]|$)")
 _LAST_CLAUSE = re.compile(r"(.+)(?:[:;] |[\uff1a\uff1b\uff08]| \().*")
 _NO_BREAK_POSITION = re.compile(
-    r"(?<=[^\w\s])(?<=[!-~])(?=[!-~])"  # after punctuation inside an ASCII word
+    r"(?<=[^\w\s])(?<=[!-~\u2013])(?=[!-~])"  # after punctuation inside an ASCII word, or the dash of "EU–US"
     r"|(?<=\d )(?=m?s(?![A-Za-z]))"  # before the unit in "80 ms"
     r"|(?<=\u00a0)"  # after a no-break space, which wcwidth would strip from a key cap at the end of a line
 )

@@ -123,7 +123,8 @@ def test_every_ascii_substitute_is_one_cell_wide() -> None:
 def test_wrap_marks_truncation_with_an_ellipsis() -> None:
     assert wrap("one two three four", 9) == ["one two", "three", "four"]
     assert wrap("one two three four", 9, 2) == ["one two", "three …"]
-    assert wrap("incomprehensibilities", 8) == ["incompr…"]
+    assert wrap("incomprehensibilities", 8, 1) == ["incompr…"]
+    assert wrap("incomprehensibilities", 8) == ["incompre", "hensibil", "ities"]
     assert clip("four", 0) == ""
 
 

@@ -120,6 +120,10 @@ def test_wrap_keeps_an_ascii_word_with_punctuation_whole() -> None:
     assert wrap("每秒 ops/s 次", 9) == ["每秒", "ops/s 次"]
 
 
+def test_wrap_keeps_a_pair_of_regions_whole() -> None:
+    assert wrap("over PORT–FERRY", 12) == ["over", "PORT–FERRY"]
+
+
 def test_wrap_keeps_a_number_with_its_unit() -> None:
     assert wrap("写入早已在 19.1 s 时确认", 15) == ["写入早已在", "19.1 s 时确认"]
     assert wrap("it took 112 ms, 3 seats", 12) == ["it took", "112 ms, 3", "seats"]
