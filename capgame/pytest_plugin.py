@@ -36,8 +36,6 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from capgame.game.runs import ScoredRun
-
 if TYPE_CHECKING:
     from capgame.analyses.reruns.trials import PlayOutcome
     from capgame.api.fixture_types import RunFixture, StartFixture
@@ -587,6 +585,7 @@ class PlayItem(pytest.Item):
 
     def _rerun_command(self, outcome: PlayOutcome) -> str:
         """Return the command that repeats the play. A playtest's play has no name there, so it is spelled out."""
+        from capgame.game.runs import ScoredRun
         from capgame.game.shell_commands import command_for_play, command_for_result
         from capgame.runtime import shell
 

@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from typing import TYPE_CHECKING
 
 from capgame.game.results.schema import ProductResult, RunResult, product_results
-from capgame.game.runs import ScoredRun
 from capgame.i18n import catalogue, tr
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
@@ -22,6 +22,9 @@ from capgame.sim.moves import MoveKind
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import FailureMode
 from capgame.values.units import SECOND_US
+
+if TYPE_CHECKING:  # it imports the simulator
+    from capgame.game.runs import ScoredRun
 
 
 @dataclass(frozen=True)

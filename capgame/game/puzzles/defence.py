@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
@@ -21,7 +21,6 @@ from capgame.game.config import build_topology
 from capgame.game.puzzles.claims import claim_forbidding
 from capgame.game.puzzles.puzzle import FaultScript, raw_section
 from capgame.game.results.schema import WrongAnswer
-from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
@@ -32,6 +31,9 @@ from capgame.sim.moves import MoveKind
 from capgame.sim.nemesis.serialization import fault_to_mapping
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US
+
+if TYPE_CHECKING:  # it imports the simulator
+    from capgame.game.runs import ScoredRun
 
 ATTACKED_ID_SUFFIX = "-attacked"  # appended to the puzzle's id
 WARNING_LEAD_US = 2 * SECOND_US

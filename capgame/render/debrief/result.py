@@ -44,7 +44,7 @@ def remarks_text(report: DebriefView, view: TradeOffView) -> StyledText:
         punctuate("{}: {}", join_names(view.failed), tr("tradeoff.not-run")) if view.failed else "",
         tr("tradeoff.hollow") if report.rewound and report.stars else "",
         tr("screens.new-best") if report.new_best and report.best else "",
-        tr("tradeoff.deeds", achievements=achievements) if achievements else "",
+        tr("tradeoff.deeds", deeds=achievements) if achievements else "",
     )
     refused = describe_refusals(view.yours.result)
     return join_styled("\n", (refused and Span(refused, "fault"), crown, " · ".join(filter(None, remarks))))

@@ -6,7 +6,6 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from capgame.errors import BadInput
-from capgame.game.runs import PlannedRun
 from capgame.levels.index import level_key
 
 if TYPE_CHECKING:
@@ -36,6 +35,7 @@ def find_kept_shift(progress: Progress, level: Level) -> RewindableRun | None:
         return None
     from capgame.game.headless import RunChoices  # imported late: the first screen needs no simulator
     from capgame.game.past import RewindableRun
+    from capgame.game.runs import PlannedRun
 
     try:
         choices = RunChoices(entry["offer"], entry["night"], tuple(entry["knobs"].items()), tuple(entry["moves"]))

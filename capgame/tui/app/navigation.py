@@ -19,7 +19,6 @@ from textual.screen import Screen
 
 from capgame.errors import BadInput, Problem, sanitize, suggest_name
 from capgame.game.config import configure_run
-from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.index import full_name, level_key
@@ -428,6 +427,7 @@ class Navigator:
 
         The work belongs to the shift's screen, and ends with it.
         """
+        from capgame.game.runs import PlannedRun
         from capgame.tui.debrief.preparation import prepare_account, prepare_rows
 
         def choices_with_plan() -> RunChoices:
@@ -605,6 +605,7 @@ class Navigator:
 
     async def shift_over(self, message: ShiftOver, *, offers_servers: bool) -> None:
         """Record the shift's result, as far as it counts for the player, and open its debrief."""
+        from capgame.game.runs import ScoredRun
         from capgame.tui.debrief.analysis import DebriefAnalysis
         from capgame.tui.debrief.screen import DebriefScreen
         from capgame.views.debrief.view import WinScore

@@ -31,7 +31,7 @@ def logo_rows(ink: RenderMode) -> list[StyledText]:
 def large_masthead(home: HomeView, ink: RenderMode) -> StyledText:
     top, first, second, bottom = logo_rows(ink)
     earned, total = home.achievements
-    achievements = [Span(str(earned), bold=True), Span(" " + tr("screens.of-deeds", achievements=total), "muted")]
+    achievements = [Span(str(earned), bold=True), Span(" " + tr("screens.of-deeds", deeds=total), "muted")]
     rows = (
         top,
         [first, Span(f"   {tr('screens.tagline-1')}", "muted"), SPACER, _star_count(home)],

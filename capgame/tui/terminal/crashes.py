@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 
 from capgame import __version__
 from capgame.errors import Crashed, shorten
-from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.runtime.files import write_atomically
 from capgame.runtime.updates import Updated
@@ -45,6 +44,7 @@ def replay_command(session: Session | None) -> str:
     if session is None:  # before the imports, which may fail after an update
         return ""
     from capgame.game.results.builder import build_result
+    from capgame.game.runs import ScoredRun
     from capgame.game.scoring.budgets import RunOutcome
     from capgame.game.shell_commands import command_for_result, self_contained_command
     from capgame.week import WeekSession
