@@ -1,5 +1,7 @@
 """What can be learned by playing a night again: functions from a run to plain data. They know of no screen.
 
+`reruns` has the means to play a night again, and uses no analysis.
+
 Analyses that play runs:
 
 - `account`: where each point went, and what caused it.

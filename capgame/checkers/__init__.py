@@ -17,6 +17,7 @@ Terms used throughout:
 Start with `verdict`, `anomaly` and `online`, then read `numeric.counter`, a short checker. To add a model, declare a
 `specs.model.Model` next to its check function and list it in `models`.
 
+    history                    operations, and reading and writing them as files; it uses no checker
     verdict, anomaly, budget   what a check returns, and how much work it may do
     events, value_types        helpers for operations and their values
     online, weak_models        the online checker protocol, and a wrapper that allows stale reads

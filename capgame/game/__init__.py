@@ -12,7 +12,9 @@ Start with `session`, which builds and advances a run, or `headless`, which play
 - `clues`: which hidden causes the player can rule out.
 - `events`: the typed events that the pager reports. `attribution`: the fault behind a wrong answer.
 - `requests` and `request_path`: single requests sent by hand, and the messages that they cause.
-- `expectations`, `frontier`, `sweep` and `rerun`: tools built on headless runs.
+- `runs`: a level with the choices or the result of one run, for all code that is about that run.
+- `expectations`, `frontier`, `sweep` and `shell_commands`: tools built on headless runs.
+- `puzzles`: runs in which the player scripts the faults. `real`: runs on etcd or Redis processes.
 
 Nothing is imported here, so that a command loads only the modules it uses.
 """

@@ -6,4 +6,5 @@ A recording is never trusted: `verification` replays it and compares everything 
   and `homepage` wrap that for a chat.
 - `progress` is the player's save, built on `save_file`, `save_entries`, `save_merge` and `puzzle_progress`.
 - `achievements` and `daily` build on the save.
+- `submissions` finds runs in pasted text, mail and archives, and ranks them. The other modules don't use it.
 """

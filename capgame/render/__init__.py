@@ -13,6 +13,7 @@ Start with `canvas.py`, then `shift/screen.py`.
 - `map`, `charts`: the cluster map and the diagrams that screens embed.
 - `shift`, `pages`: the screens that are one drawing.
 - `briefing`, `debrief`, `week`: the drawings on pages that are made of widgets.
+- `report`: exports for readers without the game. It alone may play a run, and the drawings don't use it.
 
 Conventions:
 1. A part of a screen is drawn by `draw_part(canvas, view, state)`, which fills the canvas that it is given. A widget

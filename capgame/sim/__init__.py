@@ -11,4 +11,10 @@ It knows nothing about protocols, levels or scoring. Read it in this order:
 - `network` and `stream`: unreliable links, and reliable ordered delivery on top of them.
 - `geography`, `cluster`, `monitor`: where machines are, what they share, and the failure detector that watches them.
 - `group`, `clients`, `workers`, `timeouts`, `auditor`: the clients that produce the history.
+
+Three subpackages act on that world. They import the modules above, and not each other:
+
+- `nemesis`: the faults that a level can inject.
+- `moves`: the commands that the player can give.
+- `workloads`: what the clients ask, and which checker judges the answers.
 """

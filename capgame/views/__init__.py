@@ -1,6 +1,6 @@
 """Immutable view models, and the sentences in them, for everything that a screen or report shows.
 
-A view is built from a session, a result or an analysis's data. Nothing here starts a run, and no run depends on it.
+A view is built from a session, a result or an analysis's data. Only `playback` starts runs, to build views of them.
 The sentences themselves are in the `capgame.i18n` catalogues; search there for the wording, then here for its id.
 
 Before a shift:

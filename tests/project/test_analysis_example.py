@@ -18,7 +18,7 @@ PAGE = Path(__file__).parents[2] / "docs" / "architecture.md"
 
 @pytest.mark.slow
 async def test_the_example_gives_a_screen_and_a_command_the_score_of_the_idle_run():
-    module, call = re.findall(r"```python\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)
+    module, call, *_ = re.findall(r"```python\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)
     level = find_level("overbooked")
     result = run_level(level, strategy="crdt", moves=["22s freeze n3"]).result
     expected = run_level(level, strategy="crdt").result.score
