@@ -37,7 +37,7 @@ def print_invitation(
 
     Long arguments, such as a code that holds a whole level, are printed once.
     """
-    # `submissions/text_search.py` knows these labels, so that a copy of this output counts as one run.
+    # `records/submissions/text_search.py` knows these labels, so that a copy of this output counts as one run.
     rows = {tr("rival.take-on"): f"capgame try {arguments}"}
     if is_week:
         rows[tr("rival.read")] = f"capgame report {arguments}"

@@ -7,7 +7,7 @@
    moves often repeat.
 3. A code claims less than a replay file: only the outcome, stars, score and the digest of the whole run, which implies
    the rest. The level's text is included only if it is not shipped; an attack on a shipped puzzle has the short form
-   from `puzzles/defence.py`.
+   from `game/puzzles/defence.py`.
 4. The bytes are untrusted. Anything that does not fit this format raises `MalformedCode`.
 5. Compression and repeats make a short code stand for a lot, so `ByteReader` limits every count and length, and the
    size of all that it has read.

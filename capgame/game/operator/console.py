@@ -54,7 +54,6 @@ class MoveRecord:
     move: Move
     fate: MoveStatus = MoveStatus.PENDING
     why: str = ""  # the reason, if it was refused or failed
-    lacked_attention: bool = False  # it was refused for lack of attention
 
     @property
     def due(self) -> int:
@@ -133,10 +132,9 @@ class Operator:
         except BadInput as error:
             return MoveResponse(False, str(error), error.problems[0].advice)
         why = self._refusal_reason(move, now)
-        too_dear = not why and self.attention.at(now).have < move.cost
-        if too_dear:
+        if not why and self.attention.at(now).have < move.cost:
             why = self._describe_unaffordable(move, now)
-        record = MoveRecord(now, move, MoveStatus.REFUSED if why else MoveStatus.PENDING, why, too_dear)
+        record = MoveRecord(now, move, MoveStatus.REFUSED if why else MoveStatus.PENDING, why)
         self.records.append(record)
         if why:
             return MoveResponse(False, why)

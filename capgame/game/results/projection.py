@@ -1,8 +1,8 @@
 """Projects what a run would score if its faults ended and it were settled now.
 
 The live meters only know what has been charged so far. A write that exists only on the losing side of a partition is
-found missing only after healing. A copy of the run (`reruns/keeper.py`) is therefore settled early, and the extra
-charges are added to the live meters.
+found missing only after healing. A copy of the run (`analyses/reruns/keeper.py`) is therefore settled early, and the
+extra charges are added to the live meters.
 
 A write that exists only as a hint is reported as at risk but costs nothing, because settling delivers it.
 Where the level offers a replay or a refund, the projection also has the best recovery that the player can still afford.

@@ -104,7 +104,8 @@ def _closing_parts(captured: CapturedRun, file_name: str, site: str) -> Iterator
 
 def _meter_table(captured: CapturedRun) -> Iterator[str]:
     yield _table_row("", tr("overview.this-run"), tr("transcript.limit"), tr("cli.head-score"), "")
-    yield "|---|---:|---:|---:|---|"  # `submissions/text_search.py` knows a report by this line, in every release
+    # `records/submissions/text_search.py` knows a report by this line, in every release.
+    yield "|---|---:|---:|---:|---|"
     for meter in final_meters(captured.scored):
         status = tr("overview.over-limit" if meter.is_over else "pages.budget-kept")
         yield _table_row(meter.label, meter.reading.figure, meter.limit, meter.points, status)

@@ -6,5 +6,5 @@
 - `wording`: requests, answers and contents in the level's nouns.
 - `requests`: the sentences about those requests and answers.
 
-`playback/cases` repeats the run, and puts these together.
+`views/playback/cases` repeats the run, and puts these together.
 """

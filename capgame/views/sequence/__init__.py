@@ -1,4 +1,4 @@
-"""Sequence diagrams that show how a harm came about. `playback/cases/diagram.py` makes those of a debrief.
+"""Sequence diagrams that show how a harm came about. `views/playback/cases/diagram.py` makes those of a debrief.
 
 - `view`: the diagram's view models.
 - `tracing`: follows which replicas hold an operation's update.
