@@ -201,8 +201,8 @@ class Session:
         if self.level.cluster.fog:
             self.delayed_tallies.note(self.now)
         self._log_alerts()
-        for service, (takeover_count, news_count) in zip(self.services, counts_before, strict=True):
-            self._log_cluster_events(service, takeover_count, news_count)
+        for service, (takeover_count, report_count) in zip(self.services, counts_before, strict=True):
+            self._log_cluster_events(service, takeover_count, report_count)
 
     def _log_alerts(self) -> None:
         """Log the faults that monitoring discovered and the pages that rang since the last advance."""
@@ -214,9 +214,9 @@ class Session:
             for event in self.page_events(page):
                 self.log.emit(event)
 
-    def _log_cluster_events(self, service: Service, takeover_count: int, news_count: int) -> None:
+    def _log_cluster_events(self, service: Service, takeover_count: int, report_count: int) -> None:
         """Log a service's reports and leader changes, skipping the given numbers of earlier ones."""
-        for at, text in service.cluster.move_reports[news_count:]:
+        for at, text in service.cluster.move_reports[report_count:]:
             self.log.emit(events.ConsoleReport(at, text))
         for takeover in service.cluster.takeovers[max(1, takeover_count) :]:  # the first leader is not a change
             at = takeover.at

@@ -152,10 +152,10 @@ class ServiceQueue:
             self._admit((1, self._machine, None))
 
     def _record_arrival(self, recipient: QueueRecipient, body: Any, weight: int) -> None:
-        now, knocks = recipient.timeline.now, self.recent_arrivals
-        knocks.append((now, recipient, body, weight))
-        while knocks[0][0] < now - ARRIVAL_WINDOW_US:
-            knocks.popleft()
+        now, arrivals = recipient.timeline.now, self.recent_arrivals
+        arrivals.append((now, recipient, body, weight))
+        while arrivals[0][0] < now - ARRIVAL_WINDOW_US:
+            arrivals.popleft()
 
     def _refusal(self, recipient: QueueRecipient, kind: type) -> Refused | None:
         if recipient.disk.full and kind is Write:

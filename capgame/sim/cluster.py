@@ -103,7 +103,7 @@ class Cluster:
         self.network = _build_network(timeline, geography, product)
         sites = dedicated_sites(geography)
         if host is not None:
-            host.network.colocated.append(self.network)
+            host.network.tenants.append(self.network)
         self.links: dict[str, dict[str, Link]] = {
             name: self.network.leaving(name)
             for name in (*geography.nodes, *map(client_endpoint, geography.groups), *sites)

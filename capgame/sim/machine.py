@@ -41,10 +41,10 @@ class Machine:
         self.timeline = timeline
         self.name, self.region = name, region
         self.clock: MachineClock = host.clock if host is not None else MachineClock(timeline)
-        self.colocated: list[Machine] = []  # other products' replicas on this computer; faults apply to them too
+        self.tenants: list[Machine] = []  # other products' replicas on this computer; faults apply to them too
         self._host = host
         if host is not None:
-            host.colocated.append(self)
+            host.tenants.append(self)
         self.disk = Disk(timeline, DISK_SYNC_US)
         self.node: Incarnation | None = None
         self.paused = False
@@ -75,8 +75,8 @@ class Machine:
         self.node = self._make_node(self, self.boots)
         self.update_receiver()
         self.node.start()
-        for colocated in self.colocated:
-            colocated.boot()
+        for tenant in self.tenants:
+            tenant.boot()
 
     def crash(self, fate: str = "keep") -> None:
         """Stop the node. `fate` says what happens to the disk: "keep", "lose" (unsynced writes) or "wipe"."""
@@ -90,8 +90,8 @@ class Machine:
         if self.queue is not None and self._host is None:
             self.queue.crash()
         self.disk.crash(fate)
-        for colocated in self.colocated:
-            colocated.crash(fate)
+        for tenant in self.tenants:
+            tenant.crash(fate)
 
     def abort(self) -> None:
         """Crash at the node's own request, until it is restarted. Tenants stop too, since they share the queue."""
@@ -107,8 +107,8 @@ class Machine:
                 self.queue.pause()
             self.paused = True
             self.update_receiver()
-        for colocated in self.colocated:
-            colocated.pause()
+        for tenant in self.tenants:
+            tenant.pause()
 
     def resume(self) -> None:
         """Continue after `pause`."""
@@ -118,30 +118,30 @@ class Machine:
             if self.queue is not None and self._host is None:
                 self.queue.resume()
             self.timeline.resume(self.node.owner)
-        for colocated in self.colocated:
-            colocated.resume()
+        for tenant in self.tenants:
+            tenant.resume()
 
     def slow(self, factor: int) -> None:
         """Multiply the service time by `factor`; 1 restores normal speed."""
         self._ensure_queue().slow(factor)
-        for machine in (self, *self.colocated):
+        for machine in (self, *self.tenants):
             machine.slowness = factor
 
     def set_disk_full(self, full: bool) -> None:
         """Mark the disk as full, or as having space again."""
         self._ensure_queue()
-        for machine in (self, *self.colocated):
+        for machine in (self, *self.tenants):
             machine.disk.full = full
 
     def set_disk_lies(self, lies: bool) -> None:
         """Make the disk acknowledge syncs without persisting them, or behave correctly again."""
-        for machine in (self, *self.colocated):
+        for machine in (self, *self.tenants):
             machine.disk.lies = lies
 
     def _ensure_queue(self) -> ServiceQueue:
         if self.queue is None:
             self.queue = ServiceQueue(self, self._capacity)
-            for machine in (self, *self.colocated):
+            for machine in (self, *self.tenants):
                 machine.queue = self.queue
                 machine.update_receiver()
         return self.queue

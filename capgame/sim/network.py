@@ -227,7 +227,7 @@ class Network:
 
     def __init__(self, timeline: Timeline, jitter_ppm: int = 100_000, product: str = "") -> None:
         self.links: dict[tuple[str, str], Link] = {}
-        self.colocated: list[Network] = []  # other products' networks on the same wires; faults apply to them too
+        self.tenants: list[Network] = []  # other products' networks on the same wires; faults apply to them too
         self._timeline = timeline
         self._jitter_ppm = jitter_ppm
         self._product = product
@@ -250,32 +250,32 @@ class Network:
         for pair in pairs:
             if pair in self.links:
                 self.links[pair].down += 1
-        for colocated in self.colocated:
-            colocated.cut(pairs)
+        for tenant in self.tenants:
+            tenant.cut(pairs)
 
     def heal(self, pairs: list[tuple[str, str]]) -> None:
         """Undo one `cut` of these links."""
         for pair in pairs:
             if pair in self.links:
                 self.links[pair].down -= 1
-        for colocated in self.colocated:
-            colocated.heal(pairs)
+        for tenant in self.tenants:
+            tenant.heal(pairs)
 
     def impair(self, pairs: list[tuple[str, str]], effects: dict[str, int]) -> None:
         """Add an impairment to these links. `effects` holds fields of `LinkImpairment`."""
         for pair in pairs:
             if pair in self.links:
                 self.links[pair].impair(LinkImpairment(**effects))
-        for colocated in self.colocated:
-            colocated.impair(pairs, effects)
+        for tenant in self.tenants:
+            tenant.impair(pairs, effects)
 
     def calm(self, pairs: list[tuple[str, str]], effects: dict[str, int]) -> None:
         """Undo one `impair` of these links with the same `effects`."""
         for pair in pairs:
             if pair in self.links:
                 self.links[pair].calm(LinkImpairment(**effects))
-        for colocated in self.colocated:
-            colocated.calm(pairs, effects)
+        for tenant in self.tenants:
+            tenant.calm(pairs, effects)
 
 
 def _combined_probability_ppm(first_ppm: int, second_ppm: int) -> int:

@@ -182,10 +182,10 @@ class Timeline(ABC):
         return self._sealed or (self.now, self.events)
 
     def _end_second(self, _: None) -> None:
-        """Close this second of the trace, call the onlookers, and schedule the end of the next second."""
+        """Close this second of the trace, call the observers, and schedule the end of the next second."""
         self.trace.second(self.events)
-        for onlooker in self.observers:
-            onlooker()
+        for observer in self.observers:
+            observer()
         self.at(self.now + SECOND_US, RANK_SECOND, self.world, self._end_second, None)
 
     def spawn(

@@ -130,9 +130,7 @@ class FaultSpec:
     workers: bool = False  # `holder` is a valid target
     violated_assumption: str = ""  # the assumption that it violates, as text; see rule 4
     explains_anomalies: bool = False  # those of its machine: "n3 had been paused"
-    apply_to_machine: ApplyFaults | None = (
-        None  # sets a machine's state from all active faults of this kind; see `ApplyFaults`
-    )
+    apply_to_machine: ApplyFaults | None = None  # sets its state from all active faults of this kind
     stops: bool = False  # its machines do not run while it lasts; a restart ends it
     crashes: bool = False  # its machines also lose their memory
     slows: bool = False  # its machines take longer for each piece of work

@@ -123,9 +123,9 @@ class MachineFaults:
                 self.over(lifted_entry.fault)
 
     def _recompute_state(self, kind: str, name: str) -> None:
-        weigh = FAULTS[kind].apply_to_machine
-        if weigh is not None:
-            weigh(self.cluster.machines[name], self._faults_on(kind, name))
+        apply = FAULTS[kind].apply_to_machine
+        if apply is not None:
+            apply(self.cluster.machines[name], self._faults_on(kind, name))
 
     def _start_load(self, fault: Fault, name: str) -> BackgroundLoad:
         self._load_count += 1

@@ -103,11 +103,7 @@ class Workload:
     operations: ClassVar[Mapping[str, str]]  # name -> description; `READ_OPERATIONS` change nothing
     arguments: ClassVar[Mapping[str, ArgumentKind]] = {}  # for the operations that take an argument
     nouns: ClassVar[Mapping[str, tuple[str, str]]] = {}  # singular and plural, if the name is not a noun
-    client_settings: ClassVar[tuple[str, ...]] = (
-        "retry",
-        "identity",
-        "roaming",
-    )  # the client settings that a level may use
+    client_settings: ClassVar[tuple[str, ...]] = ("retry", "identity", "roaming")  # those that a level may use
     parameters: ClassVar[tuple[WorkloadParameter, ...]] = ()
     models: ClassVar[tuple[str, ...]] = ("invariant",)  # the models that it can check, default first
     final: ClassVar[str] = "read"  # the operation with which the settle phase reads each key

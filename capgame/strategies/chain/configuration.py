@@ -34,9 +34,7 @@ class ChainConfiguration(NamedTuple):
     chain: NodeNames
     wanted: NodeNames
     fresh: NodeNames = ()
-    incarnations: tuple[
-        tuple[str, int], ...
-    ] = ()  # (node, incarnation) for wiped nodes; all others are in incarnation 0
+    incarnations: tuple[tuple[str, int], ...] = ()  # by wiped node; all others are in incarnation 0
     order: int = 0
     voters: NodeNames = ()
 
@@ -90,16 +88,15 @@ class ChainConfiguration(NamedTuple):
 
     def with_incarnations(self, incarnations: Mapping[str, int]) -> ChainConfiguration:
         """Return a configuration that records the new incarnations of non-members, so that they can vote again."""
-        new_lives = {
+        changed = {
             name: incarnation
             for name, incarnation in incarnations.items()
             if incarnation != self.incarnation_of(name) and name not in self.chain
         }
-        return (
-            self._replace(incarnations=tuple(sorted({**dict(self.incarnations), **new_lives}.items())))
-            if new_lives
-            else self
-        )
+        if not changed:
+            return self
+        merged = dict(self.incarnations) | changed
+        return self._replace(incarnations=tuple(sorted(merged.items())))
 
 
 def remove_unreachable(chain: NodeNames, trouble: Mapping[str, Collection[str]]) -> NodeNames:

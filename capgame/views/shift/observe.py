@@ -78,7 +78,7 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
     statuses = visibility.visible_statuses()
     broken, missing_data = describe_broken_contract(session, status)
     spans = fault_spans(session, visibility.shows_fault)
-    # A reign is one node's time as leader. The first is no change of leader.
+    # The first leadership is no change of leader.
     recent_leaderships = [
         leadership for leadership in session.cluster.leaderships[1:] if leadership.at > now - LEADER_CHANGE_WINDOW_US
     ]
