@@ -65,7 +65,7 @@ def _imported_user_modules() -> Iterator[Path]:
     A user's own files may lie anywhere else, even in the root of a virtual environment.
     """
     libraries = [Path(folder) for folder in (sysconfig.get_path("stdlib"), *site.getsitepackages())]
-    libraries.append(Path(__file__).parents[1])
+    libraries.append(Path(__file__).parents[2])
     for path in _files_of(list(sys.modules.values())):
         if path.is_file() and not any(map(path.is_relative_to, libraries)):
             yield path

@@ -8,12 +8,19 @@ from pathlib import Path
 
 import pytest
 
+from capgame.authoring.search import saved_runs
 from capgame.levels.loader import load_file
 from capgame.runtime.user_files import match_loaded_files
 from tests.support.command import capgame
 from tests.support.searches import FILE, REGISTER, TICKETS, search, unwrapped
 
 pytestmark = pytest.mark.usefixtures("in_empty_folder")
+
+
+def test_the_games_own_modules_are_not_taken_for_a_users():
+    """The key of the saved runs would then depend on what a command happens to import."""
+    package = Path(__file__).parents[3] / "capgame"
+    assert [path for path in saved_runs._imported_user_modules() if path.is_relative_to(package)] == []
 
 
 @pytest.mark.slow
