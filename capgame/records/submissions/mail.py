@@ -39,6 +39,7 @@ _SUBJECT_HEADERS = ("subject", "thread-topic")
 _SIGNATURE_SEPARATOR = "-- "
 _HEADER_BLOCK = re.compile(rb"(?:(?:[!-9;-~]*:|[ \t]|From ).*\n)*+")
 _HEADER_NAME = re.compile(rb"^(from|to|subject|date|content-type):", re.IGNORECASE | re.MULTILINE)
+_FROM_HEADER = re.compile(rb"^from:", re.IGNORECASE | re.MULTILINE)
 
 type DecodeFile = Callable[[bytes], str]
 
@@ -177,8 +178,11 @@ class _MailReader:
 
     def _header_text(self, value: str) -> str:
         """Return a header's value on one line, with its encoded words (RFC 2047) decoded."""
-        chunks = decode_header(" ".join(value.split()))
-        text = "".join(self._decode(chunk, charset) for chunk, charset in chunks)
+        text = ""
+        for chunk, charset in decode_header(" ".join(value.split())):
+            if charset is None and isinstance(chunk, bytes):  # `email` returns the text between encoded words so
+                chunk = chunk.decode("raw-unicode-escape", "replace")
+            text += self._decode(chunk, charset)
         return " ".join(text.encode(errors="replace").decode().split())  # UTF-7 may hold half a surrogate pair
 
     def _decode(self, raw: str | bytes, charset: str | None = None) -> str:
@@ -192,7 +196,7 @@ def _is_mail(data: bytes) -> bool:
     block = _HEADER_BLOCK.match(data)
     names = {name[1].lower() for name in _HEADER_NAME.finditer(block[0] if block else b"")}
     if data.startswith(b"From "):
-        return bool(names)
+        return bool(names) and bool(_FROM_HEADER.search(data))  # a note may begin "From Ada" too
     return names > {b"from"}  # `From:` alone may be a line of a chat
 
 

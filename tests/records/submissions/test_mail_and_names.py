@@ -59,6 +59,18 @@ def test_encoded_words_may_be_split_and_folded(sender):
     assert read_mail(message("", sender=sender)).sender == "Zoë Reed"
 
 
+@pytest.mark.parametrize("surname", ["张", "光", "Zoë"])
+def test_a_name_may_mix_utf_8_with_an_encoded_word(surname):
+    sender = f"{surname} {encoded_word('三'.encode(), 'utf-8')}"
+    assert read_mail(message("", sender=sender)).sender == f"{surname} 三"
+
+
+@pytest.mark.parametrize("note", ["From Ada Lovelace\nDate: Monday\n\n{}\n", "From Ada: {}\nTo: teacher\n"])
+def test_a_note_that_begins_like_a_mailbox_is_ranked(note):
+    write({"note.txt": note.format(code())})
+    assert len(names("note.txt")) == 1
+
+
 @pytest.mark.parametrize("charset", ["gb2312", "x-gbk", "us-ascii"])
 def test_a_name_that_is_not_in_its_declared_charset_is_read_like_a_file(charset):
     write({"a.eml": message(code(), sender=encoded_word("王玥".encode("gbk"), charset))})
