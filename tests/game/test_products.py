@@ -193,7 +193,7 @@ def test_replay_and_share_code_with_several_products_verify(spell: Callable[...,
         moves=["13s route eu n1", "14s tune prices.reads lease"],
         until_us=until_us,
     )
-    again = verify(read_first_recording(spell(run.result, LEVEL), "mine"))
+    again = verify(read_first_recording(spell(ScoredRun(LEVEL, run.result)), "mine"))
     assert again.result == run.result
 
 

@@ -29,20 +29,21 @@ DONE = (
     "cli/checking/text_report.py",
     "cli/output.py",
     "cli/progress.py",
-    "render/report/text.py",
-    "render/report/asciicast.py",
-    "render/report/card.py",
-    "render/report/history_page.py",
-    "render/report/markdown.py",
     "records/submissions/extraction.py",
     "records/submissions/ranking.py",
     "records/verification.py",
-    "render/report/summary.py",
     "analyses/*.py",
     "views/**/*.py",
     "game/scoring/refusals.py",
     "render/**/*.py",
     "sim/workloads/*.py",
+)
+# These hold a level, or the markup, styles and column names of a file.
+NOT_TEXT = (
+    "views/playback/tutorial/recording.py",
+    "render/report/html.py",
+    "render/report/overview_html.py",
+    "render/report/spreadsheet.py",
 )
 # Texts with words in them that are no sentences: a move as it is typed, kinds.
 IDS = {
@@ -94,7 +95,7 @@ def sentences(source: str) -> Iterator[tuple[int, str]]:
 @pytest.mark.sampled
 @pytest.mark.parametrize("room", DONE)
 def test_no_user_facing_text_is_hard_coded(room: str) -> None:
-    paths = sorted(TOP.glob(room))
+    paths = sorted(path for path in TOP.glob(room) if path.relative_to(TOP).as_posix() not in NOT_TEXT)
     assert paths
     found = [f"{path.name}:{line}: {text}" for path in paths for line, text in sentences(path.read_text("utf-8"))]
     assert not found, "capgame/i18n/__init__.py says how these get into a catalogue"

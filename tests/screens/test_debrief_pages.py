@@ -86,13 +86,13 @@ def test_text_from_a_level_or_a_result_is_neither_markup_nor_control_characters(
     bad = result(
         refusals=(cause,),
         anomalies=(wrong,),
-        seed=HOSTILE,
         offer=HOSTILE,
         contracts={HOSTILE: "kept"},
     )
     items = failed_item(9, HOSTILE, regions=(HOSTILE,)), wrong_item(bad, "stale-read")
     view = debrief_view(ScoredRun(level, bad), WinScore(3, 900), account=Account(items))
-    text = debrief_text(replace(view, moves=(MoveMark(16_000_000, HOSTILE, True),)), WHOLE, *keys)
+    view = replace(view, seed=HOSTILE, moves=(MoveMark(16_000_000, HOSTILE, True),))
+    text = debrief_text(view, WHOLE, *keys)
     assert quote("account.error", error="…[red]…") in text
     assert "[red]" in text
     assert not {"\x1b", "\u202e", "\t"} & set(text)

@@ -124,6 +124,10 @@ class Player:
             while self.app.input.is_busy and self.app.return_code is None:
                 await asyncio.sleep(0.001)
 
+    async def messages_handled(self) -> None:
+        """Wait for the messages in the queues, but not for input that waits behind slow work."""
+        await self.pilot._wait_for_screen()
+
     async def look(self) -> None:
         """Wait until all input is handled and the screen is laid out.
 
@@ -251,9 +255,13 @@ class Player:
             self.app.post_message(events.Key(names.get(character, character), character))
         await self.look()
 
+    async def start_resize(self, width: int, height: int) -> None:
+        """Resize the terminal, without waiting for input or for the new layout."""
+        await self.pilot.resize_terminal(width, height)
+
     async def resize(self, width: int, height: int) -> None:
         """Resize the terminal, and wait for Textual, which debounces resizes."""
-        await self.pilot.resize_terminal(width, height)
+        await self.start_resize(width, height)
         await self.until(lambda: self.app.screen.size == (width, height))
         await self.look()  # the screen has its size before it has handled the event
 

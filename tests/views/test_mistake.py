@@ -51,7 +51,7 @@ def analyse(level, offer, *moves, **knobs):
     class RecordingRunner(InlineRunner):
         async def run(self, job):
             if job.function in (measuring.measure_play, measuring.measure_refunding_play):
-                played.append(job.args[1])
+                played.append(job.args[0].choices)
             return await super().run(job)
 
     result = RunChoices(offer, level.seed, tuple(knobs.items()), moves).run(level, traced=False).result
@@ -113,9 +113,8 @@ def test_one_mistake_among_six_moves_takes_few_runs_to_find(last, kind):
     analysis, played = analyse("the-cart-that-came-back", "crdt", *LONG_PLAY, *last)
     decision = opened(analysis).decision
     assert (decision.kind, decision.slot) == (kind, 5)
-    for_rows = 2 * (
-        len(analysis.run.loaded_level.offers) - 1
-    )  # each other offer is tried with the best moves, and with none
+    # Each other offer is tried with the best moves, and with none.
+    for_rows = 2 * (len(analysis.run.level.offers) - 1)
     assert len(played) - for_rows <= 12
 
 
