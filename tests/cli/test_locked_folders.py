@@ -79,8 +79,9 @@ def test_rank_refuses_a_replay_in_a_locked_folder(submissions, lock):
 
 @pytest.mark.slow
 def test_rank_names_a_folder_that_it_cannot_list(submissions, monkeypatch):
-    unlisted = submissions / "cy"
+    monkeypatch.chdir(submissions.parent)  # the message would shorten a long path
+    unlisted = Path("class", "cy")
     unlisted.mkdir()
-    assert str(unlisted) not in capgame("rank", str(submissions)).stderr
+    assert str(unlisted) not in capgame("rank", "class").stderr
     monkeypatch.setattr("os.access", lambda path, _: Path(path) != unlisted)
-    assert str(unlisted) in capgame("rank", str(submissions)).stderr
+    assert str(unlisted) in capgame("rank", "class").stderr
