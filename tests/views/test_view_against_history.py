@@ -87,6 +87,17 @@ def test_a_nodes_load_covers_eight_seconds_and_its_rate_is_that_of_the_last_whol
         assert node.per_second == answered[node.name, 12]
 
 
+def test_a_group_shows_the_median_time_of_its_recent_answers(shift):
+    us, eu = shift.views[1].groups
+    assert us.answer_us < 10_000
+    assert eu.answer_us == pytest.approx(2_000 + 80_000 + 2_000, rel=0.1)  # its own node, the leader, a follower
+    for view in shift.views:
+        answered = [op for op in shift.operations if op.completion == "ok" and view.now - 2 * S < op.ended <= view.now]
+        for group in view.groups:
+            times = sorted(op.ended - op.at for op in answered if op.group == group.name)
+            assert group.answer_us == (times[(len(times) - 1) // 2] if times else None)
+
+
 def test_faults_appear_with_their_warning_and_get_an_end_only_once_they_have_one(shift):
     spans = [[(span.kind, span.begins, span.ends) for span in view.faults] for view in shift.views]
     assert spans[:3] == [[], [("warning", 2 * S, 6 * S)], [("cut", 2 * S, None)]]

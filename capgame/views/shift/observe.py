@@ -63,7 +63,7 @@ from capgame.views.shift.state import (
     Route,
 )
 from capgame.views.shift.timeline import fault_claim, fault_spans, second_views
-from capgame.views.shift.traffic import observe_traffic
+from capgame.views.shift.traffic import median_answer_us, observe_traffic
 from capgame.views.shift.view import FaultSpan, GroupView, NodeView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.regions import capitalize_regions
@@ -159,6 +159,7 @@ def _group_view(session: Session, name: str) -> GroupView:
         holding=sum(bool(worker.token) for worker in workers),
         stopped=sum(worker.owner.paused or not worker.owner.alive for worker in workers),
         routable=clients.route is None and _can_cross_cut(session, name, clients.unrouted_nodes),
+        answer_us=median_answer_us(session.service, name),
     )
 
 

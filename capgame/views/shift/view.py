@@ -179,6 +179,7 @@ class GroupView:
     stopped: int = 0  # workers that are down or paused
     routable: bool = False  # its region is cut off, but `route` could take it to a node elsewhere
     out_of_sight: bool = False  # it is beyond a cut from the console, so its rate and outcomes are unknown
+    answer_us: int | None = None  # the median time of its recent answers; None if it had none
 
     @property
     def not_answered(self) -> int:
