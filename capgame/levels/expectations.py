@@ -9,10 +9,11 @@ Grammar, with words separated by spaces:
 - OP is `is`, `is not`, `<`, `<=`, `>` or `>=`.
 - PATH is a dotted key of the result. `uptime` and `correctness` alone mean their `value`. The result stores
   `correctness` as `truth`, and claims accept both names. They also accept `availability` for `uptime`.
+- An answer time's PATH omits the `_us` of its key, because its VALUE has a unit: `latency.regions.eu.p99 < 200ms`.
 - FUNCTION is `leader`, `primary`, `term(NODE)`, `served(GROUP, WINDOW)`, `wrong(WINDOW)`, `alive(NODE)` or
   `queue(NODE)`.
-- VALUE is a percentage, a number, a word, or `none` for an absent value. After `is` and `is not` it must be a value
-  that the subject can have, because a typo such as `outcome is not lose` could never fail.
+- VALUE is a percentage, a number, a duration, a word, or `none` for an absent value. After `is` and `is not` it must be
+  a value that the subject can have, because a typo such as `outcome is not lose` could never fail.
 
 Numbers are compared exactly, as fractions: 100% is not 99.99999%. `validation/claims.py` checks the names in a claim
 against a level.
@@ -33,7 +34,7 @@ from capgame.levels.schema.vocabulary import ANOMALY_NAMES, CONTRACT_NAMES
 from capgame.sim.nemesis.partitions.parser import LETTER_PATTERN
 from capgame.values.page_instants import resolve_page_instant
 from capgame.values.seed import canonical_seed
-from capgame.values.units import WHOLE_PPM, parse_duration, parse_instant, parse_share
+from capgame.values.units import MILLISECOND_US, WHOLE_PPM, format_duration, parse_duration, parse_instant, parse_share
 
 type ClaimValue = Fraction | str | None
 type ClaimArgument = str | int
@@ -44,6 +45,7 @@ class ValueKind(Enum):
 
     SHARE = "share"
     NUMBER = "number"
+    DURATION = "duration"
     WORD = "word"
     ANSWER = "answer"
 
@@ -92,6 +94,11 @@ class ClaimFailed:
 
 type ClaimVerdict = ClaimHeld | ClaimFailed
 
+LATENCY_PATHS = tuple(
+    f"latency.{requests}{figure}" for requests in ("", "reads.", "writes.") for figure in ("median", "p99", "mean")
+)
+REGION_PREFIX = "latency.regions."  # followed by a region's name and the rest of one of the LATENCY_PATHS
+
 # The keys of a result that a claim may name, with their types.
 RESULT_PATHS: dict[str, ValueKind] = {
     "outcome": ValueKind.WORD,
@@ -114,6 +121,7 @@ RESULT_PATHS: dict[str, ValueKind] = {
     **{f"truth.{name}": ValueKind.NUMBER for name in ("points", "spent", "budget", "answered", "charged")},
     **{f"counts.{kind}": ValueKind.NUMBER for kind in ANOMALY_NAMES},
     **{f"contracts.{name}": ValueKind.WORD for name in CONTRACT_NAMES},
+    **dict.fromkeys(LATENCY_PATHS, ValueKind.DURATION),
 }
 PATH_SHORTHANDS = {"uptime": "uptime.value", "truth": "truth.value"}
 # The spellings used in completions and error messages.
@@ -142,12 +150,16 @@ OPTIONAL_SUBJECTS = (
     "primary",
     "served",
     *(path for path in RESULT_PATHS if path.startswith("uptime.ceilings.")),
+    *LATENCY_PATHS,
 )
+
+# What a suggested value is rounded to, if not to a whole number.
+FIGURE_STEPS = {ValueKind.SHARE: Fraction(1, 1_000), ValueKind.DURATION: Fraction(MILLISECOND_US)}
 
 ORDERING_OPERATORS = ("<", "<=", ">", ">=")
 
 _SENTENCE = re.compile(
-    r"(?:(?P<at>-?[0-9]\S*) +)?(?P<subject>[A-Za-z][\w.-]*)(?P<call> *\([^()]*\))?"
+    rf"(?:(?P<at>-?[0-9]\S*) +)?(?P<subject>[A-Za-z](?:{LETTER_PATTERN}|[.-])*)(?P<call> *\([^()]*\))?"
     r" *(?P<op>\bis not\b|\bis\b|<=|>=|<|>) *(?P<value>\S(?:.*\S)?)"
 )
 _NUMBER = re.compile(r"-?[0-9]{1,12}(?:\.[0-9]{1,9})?")
@@ -164,7 +176,8 @@ class Expectation:
     subject: str  # a key of RESULT_PATHS or PROBE_FUNCTIONS
     arguments: tuple[ClaimArgument, ...]  # function arguments: names, and windows in microseconds
     op: str
-    value: ClaimValue  # shares and numbers as fractions; None is `none`
+    value: ClaimValue  # shares, numbers and microseconds as fractions; None is `none`
+    region: str = ""  # whose answer time the subject is; empty for all regions
 
     @classmethod
     def parse(cls, text: str, rings: Sequence[int] | None = ()) -> Expectation:
@@ -185,9 +198,11 @@ class Expectation:
     def judge(self, result: object) -> ClaimVerdict:
         """Check an untimed claim against the result of a run."""
         assert self.at is None, f"{self.text} is about an instant"
-        return self._compare(
-            _to_claim_value(_look_up_result(result, self.subject, self.op)), RESULT_PATHS[self.subject]
-        )
+        if self.subject in LATENCY_PATHS:
+            value: object = _look_up_latency(result, self.subject, self.region)
+        else:
+            value = _look_up_result(result, self.subject, self.op)
+        return self._compare(_to_claim_value(value), RESULT_PATHS[self.subject])
 
     def judge_at(self, world: WorldProbe) -> ClaimVerdict:
         """Check a timed claim. Call this when the simulation has reached `at`."""
@@ -225,6 +240,8 @@ class Expectation:
 
 def _parse_result_claim(text: str, match: re.Match[str]) -> Expectation:
     written = match["subject"]
+    if written.partition(".")[0] == "latency":
+        return _parse_latency_claim(text, match)
     path = re.sub(r"^correctness(?=\.|$)", "truth", written)
     path = re.sub(r"^availability(?=\.|$)", "uptime", path)
     path = PATH_SHORTHANDS.get(path, path)
@@ -232,6 +249,23 @@ def _parse_result_claim(text: str, match: re.Match[str]) -> Expectation:
         known = (*PATH_SHORTHANDS, *RESULT_PATHS) if written.startswith("tru") else SUGGESTED_PATHS
         raise BadInput(Problem("path", written, tr("loader.a-result-key"), suggest_name(written, known)))
     return Expectation(text, None, path, (), *_parse_comparison(match, path, RESULT_PATHS[path]))
+
+
+def _parse_latency_claim(text: str, match: re.Match[str]) -> Expectation:
+    written = match["subject"]
+    region = ""
+    if written.startswith(REGION_PREFIX):
+        region = written.removeprefix(REGION_PREFIX).partition(".")[0]
+    subjects = {_latency_path_in(region, path): path for path in LATENCY_PATHS}
+    if written not in subjects:
+        raise BadInput(Problem("path", written, tr("claims.an-answer-time"), tr("claims.answer-time-advice")))
+    subject = subjects[written]
+    return Expectation(text, None, subject, (), *_parse_comparison(match, subject, ValueKind.DURATION), region)
+
+
+def _latency_path_in(region: str, path: str) -> str:
+    """Return one of the LATENCY_PATHS as it is written for a region. Without a region, return it unchanged."""
+    return f"{REGION_PREFIX}{region}{path.removeprefix('latency')}" if region else path
 
 
 def _parse_timed_claim(text: str, match: re.Match[str]) -> Expectation:
@@ -300,6 +334,8 @@ def _parse_value(text: str, kind: ValueKind) -> ClaimValue:
     match kind:
         case ValueKind.SHARE:
             return Fraction(parse_share(text), WHOLE_PPM)
+        case ValueKind.DURATION:
+            return Fraction(parse_duration(text, "value"))
         case ValueKind.NUMBER if _NUMBER.fullmatch(text):
             return Fraction(text)
         case ValueKind.ANSWER if text in ("yes", "no"):
@@ -323,6 +359,17 @@ def _look_up_result(result: object, path: str, op: str) -> object:
     if path.startswith("contracts."):
         return next((state for state in ("broken", "kept") if state in (value, *others)), None)
     return value
+
+
+def _look_up_latency(result: object, path: str, region: str) -> int | None:
+    """Return an answer time in microseconds, or None if no such request was answered.
+
+    With several products it is that of the slowest, which need not be the one that the top-level result shows.
+    """
+    products = _follow_path(result, "products")
+    parts = products if isinstance(products, Sequence) and products else [result]
+    times_us = (_follow_path(part, f"{_latency_path_in(region, path)}_us") for part in parts)
+    return max((time_us for time_us in times_us if isinstance(time_us, int)), default=None)
 
 
 def _follow_path(value: object, path: str) -> object:
@@ -380,7 +427,7 @@ def _suggest_figure(got: ClaimValue, op: str, kind: ValueKind) -> str:
     """
     if not isinstance(got, Fraction) or op == "is not":
         return ""
-    step = Fraction(1, 1_000) if kind is ValueKind.SHARE else Fraction(1)
+    step = FIGURE_STEPS.get(kind, Fraction(1))
     if op == "is":
         figure, vacuous = got, False
     elif op in (">", ">="):
@@ -400,6 +447,8 @@ def _format_value(got: ClaimValue, kind: ValueKind) -> str:
         return got
     if kind is ValueKind.SHARE:
         return f"{_format_decimal(got * 100)}%"
+    if kind is ValueKind.DURATION:
+        return format_duration(int(got))
     return _format_decimal(got)
 
 

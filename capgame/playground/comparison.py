@@ -15,10 +15,9 @@ from capgame.analyses.cap_labels import run_label
 from capgame.analyses.correctness import CorrectnessUsage
 from capgame.analyses.plays import canonical_choices
 from capgame.analyses.what_if import WhatIf
-from capgame.checkers.history.operation import OK
 from capgame.errors import BadInput, SimulationError
 from capgame.game.headless import HeadlessRun, RunChoices, run_level
-from capgame.game.results.schema import standing_counts
+from capgame.game.results.schema import LatencyResult, standing_counts
 from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import tr
 from capgame.levels.level import Level, has_traffic
@@ -31,7 +30,6 @@ from capgame.sim.nemesis.faults import Fault
 from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
-from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.ending import correctness_usage
 
@@ -58,16 +56,6 @@ class Candidate:
     moves: tuple[str, ...] = ()  # script lines
 
 
-class Latency(NamedTuple):
-    """Of the requests that were answered, late ones included.
-
-    The median would jump between the regions' figures, because each region sends about half of the requests.
-    """
-
-    mean_us: int
-    p99_us: int
-
-
 @dataclass(frozen=True, slots=True)
 class Measurement:
     """One whole night of a candidate. With several products, the figures are those of the worst."""
@@ -81,9 +69,7 @@ class Measurement:
     failed: int  # refused, unanswered or late
     wrong_by_kind: tuple[tuple[str, int], ...]  # most frequent first
     broken_contracts: tuple[str, ...]
-    read_latency: Latency | None  # None if no read was answered
-    write_latency: Latency | None
-    latency: Latency | None  # of both
+    latency: LatencyResult
 
     @property
     def wrong(self) -> int:
@@ -225,18 +211,5 @@ def _measurement(run: HeadlessRun) -> Measurement:
             sorted(((str(kind), n) for kind, n in standing_counts(result).items()), key=lambda pair: -pair[1])
         ),
         broken_contracts=tuple(name for name, state in result.contracts.items() if state == "broken"),
-        read_latency=_latency(run, reads=True),
-        write_latency=_latency(run, reads=False),
-        latency=_latency(run),
+        latency=result.latency,
     )
-
-
-def _latency(run: HeadlessRun, *, reads: bool | None = None) -> Latency | None:
-    duration_us = run.config.level.duration_us  # later reads are the checker's own
-    times = sorted(
-        op.ended - op.at
-        for op in run.service.judge.history.operations
-        if op.completion is OK and op.ended is not None and op.at < duration_us
-        if not op.part_of and reads in (None, op.f in READ_OPERATIONS)
-    )
-    return Latency(sum(times) // len(times), times[len(times) * 99 // 100]) if times else None

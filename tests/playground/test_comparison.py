@@ -94,7 +94,7 @@ def test_measurement_equals_a_run_with_that_setting() -> None:
 
 
 def test_latency_counts_the_round_trip_between_regions() -> None:
-    local, agreed = measured(NEW, ONE_AND_ONE).read_latency, measured(NEW, StrategySetting("raft")).read_latency
+    local, agreed = measured(NEW, ONE_AND_ONE).latency.reads, measured(NEW, StrategySetting("raft")).latency.reads
     assert local.p99_us < 10_000 < agreed.mean_us < 80_000 < agreed.p99_us
 
 

@@ -10,6 +10,7 @@ from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.availability import availability_bounds
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.dirty_reads import find_dirty_reads
+from capgame.game.results.latency import latency_result
 from capgame.game.results.schema import (
     RESULT_FORMAT,
     RULES_VERSION,
@@ -80,6 +81,7 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
         waived=worst.waived,
         ledger=worst.ledger,
         takeovers=list_takeovers(judged, service, min(until, session.duration)),
+        latency=worst.latency,
         declined_failovers=tuple(service.cluster.evidence.declined_failovers),
     )
 
@@ -108,6 +110,7 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
         uncharged={str(AnomalyKind.FALSE_DECLINE): len(judge.free_declines)} if judge.free_declines else {},
         waived=_count_kinds([charge for charge in judge.distinct_charges if charge.refunded]),
         ledger=judge.ledger.totals,
+        latency=latency_result(offered, service.cluster.geography.groups),
     )
 
 

@@ -117,6 +117,34 @@ class TruthResult(SloResult):
     charged: Number  # equal to `spent`; replays also store it under this name
 
 
+@wire("Latency", "answered mean_us median_us p99_us")
+@dataclass(frozen=True, slots=True)
+class Latency:
+    """The answer times of some requests; see `latency.py`. The times are None if no request was answered."""
+
+    answered: int = 0
+    mean_us: int | None = None
+    median_us: int | None = None
+    p99_us: int | None = None
+
+
+@wire("LatencyByOperation", "answered mean_us median_us p99_us reads writes")
+@dataclass(frozen=True, slots=True)
+class LatencyByOperation(Latency):
+    """The answer times of some requests, and of the reads and the writes among them."""
+
+    reads: Latency = Latency()
+    writes: Latency = Latency()  # every operation that is not a read
+
+
+@wire("LatencyResult", "answered mean_us median_us p99_us reads writes regions")
+@dataclass(frozen=True, slots=True)
+class LatencyResult(LatencyByOperation):
+    """The answer times of all requests, and of those from each region that has clients."""
+
+    regions: Mapping[str, LatencyByOperation] = field(default_factory=dict)
+
+
 @dataclass(frozen=True, slots=True)
 class DirtyRead:
     """A read, and the update that it showed although that was never confirmed. See `dirty_reads.py`."""
@@ -171,7 +199,7 @@ class Takeover:
 @wire(
     "ProductResult",
     "name offer strategy knobs outcome stars score uptime truth contracts counts anomalies refusals timeline "
-    "uncharged waived ledger",
+    "uncharged waived ledger latency",
 )
 @dataclass(frozen=True, slots=True)
 class ProductResult:
@@ -194,13 +222,14 @@ class ProductResult:
     uncharged: Mapping[str, int] = field(default_factory=dict, kw_only=True)  # harm that the level allows, by kind
     waived: Mapping[str, int] = field(default_factory=dict, kw_only=True)  # the part of `counts` that costs nothing
     ledger: LedgerTotals = field(default=LedgerTotals(), kw_only=True)
+    latency: LatencyResult = field(default_factory=LatencyResult, kw_only=True)
 
 
 @wire(
     "Result",
     "format rules level seed offer strategy knobs moves outcome stars score products uptime truth contracts "
     "counts anomalies refusals timeline digest history_digest digests events virtual_s "
-    "uncharged waived ledger takeovers",
+    "uncharged waived ledger takeovers latency",
 )
 @dataclass(frozen=True, slots=True)
 class RunResult:
@@ -238,6 +267,7 @@ class RunResult:
     waived: Mapping[str, int] = field(default_factory=dict, kw_only=True)
     ledger: LedgerTotals = field(default=LedgerTotals(), kw_only=True)
     takeovers: tuple[Takeover, ...] = field(default=(), kw_only=True)
+    latency: LatencyResult = field(default_factory=LatencyResult, kw_only=True)
     declined_failovers: tuple[DeclinedFailover, ...] = field(
         default=(), kw_only=True, compare=False, repr=False, metadata=UNSTORED
     )

@@ -37,6 +37,8 @@ def from_json[T](kind: Callable[..., T], document: Any) -> T:
 def _decode_field(hint: Any, value: Any) -> Any:
     if get_origin(hint) is tuple:
         return tuple(_decode_field(get_args(hint)[0], item) for item in value)
+    if get_origin(hint) is Mapping:
+        return {key: _decode_field(get_args(hint)[1], item) for key, item in value.items()}
     if is_dataclass(hint):
         return from_json(cast("type", hint), value)
     return hint(value) if isinstance(hint, type) and issubclass(hint, Enum) else value

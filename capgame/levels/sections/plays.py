@@ -120,6 +120,8 @@ def read_claim(text: str, names: DeclaredNames) -> str:
     if claim.at is None:
         if claim.subject == "offer" and claim.value is not None:
             read_choice(str(claim.value), names.offers, tr("loader.an-offer-here"))
+        if claim.region:
+            read_choice(claim.region, names.groups, tr("loader.a-group-here"))
         return text
     _check_time(claim.at, text, names)
     for kind, argument in zip(PROBE_FUNCTIONS[claim.subject][0], claim.arguments, strict=True):

@@ -7,8 +7,9 @@ from dataclasses import dataclass
 
 from capgame.analyses.cap_labels import STRICT_MODELS
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.results.schema import Latency
 from capgame.i18n import join_names, join_sentences, tr
-from capgame.playground.comparison import Candidate, CandidateSource, FaultCost, Latency, Measurement, NotMeasured
+from capgame.playground.comparison import Candidate, CandidateSource, FaultCost, Measurement, NotMeasured
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.latency_chart import LatencyPoint, draw_latency_chart
 from capgame.render.charts.promise_chart import NUMBERS, PLAYER_MARKER, ChartPoint, draw_promise_chart
@@ -74,7 +75,7 @@ def draw_healthy_chart(canvas: Canvas, rows: Sequence[ComparisonRow], selected: 
     points = [
         LatencyPoint(_chart_point(rows[index], index, selected, named=True), result.latency.mean_us, result.wrong)
         for index, result in results.items()
-        if result.latency is not None
+        if result.latency.mean_us is not None
     ]
     kinds = {kind for result in results.values() for kind, _ in result.wrong_by_kind}
     title = tr("compare.stale-answers" if kinds <= {AnomalyKind.STALE_READ} else "compare.stale-or-wrong")
@@ -129,7 +130,7 @@ def _result_cells(row: ComparisonRow, scale: HarmScale | None, brief: bool) -> l
         Span(format_percent(result.uptime_ppm), _uptime_colour(result), bold=True),
         Span(correctness, _wrong_colour(result), bold=True),
         Span(wrong, "wrong") if result.wrong else Span(tr("compare.none"), "muted"),
-        Span("/".join(map(_mean_ms, (result.read_latency, result.write_latency))), "data"),
+        Span("/".join(map(_mean_ms, (result.latency.reads, result.latency.writes))), "data"),
     ]
 
 
@@ -174,8 +175,8 @@ def _detail_paragraphs(row: ComparisonRow, costs: Sequence[FaultCost], fault_cou
             yield from _cost_paragraphs(cost)
         if len(costs) <= fault_count:  # the night without faults has a cost too
             yield Span(tr("tradeoff.running"), "muted")
-    for message_id, latency in (("compare.reads", result.read_latency), ("compare.writes", result.write_latency)):
-        if latency is not None:
+    for message_id, latency in (("compare.reads", result.latency.reads), ("compare.writes", result.latency.writes)):
+        if latency.mean_us is not None and latency.p99_us is not None:
             yield Span(tr(message_id, mean=_ms(latency.mean_us), p99=_ms(latency.p99_us)), "data")
     yield from _strategy_paragraphs(row.candidate)
 
@@ -210,8 +211,8 @@ def _cost_paragraphs(cost: FaultCost) -> Iterator[StyledText]:
     fault = cost.fault
     if fault is None:
         yield Span(tr("compare.cost-none", failed=cost.failed, wrong=cost.wrong), "muted")
-        latencies = (("compare.mean-read", cost.night.read_latency), ("compare.mean-write", cost.night.write_latency))
-        means = [tr(message_id, ms=_ms(latency.mean_us)) for message_id, latency in latencies if latency is not None]
+        latencies = (("compare.mean-read", cost.night.latency.reads), ("compare.mean-write", cost.night.latency.writes))
+        means = [tr(message_id, ms=_mean_ms(latency)) for message_id, latency in latencies if latency.answered]
         yield [" ", COLUMN, Span(join_names(means, ""), "muted")]
         return
     span = format_clock(fault.at)
@@ -249,8 +250,9 @@ def _wrong_kinds(result: Measurement) -> str:
     return join_names([f"{count:,} {tr(f'harm.{kind}.name', count=count)}" for kind, count in kinds], "")
 
 
-def _mean_ms(latency: Latency | None) -> str:
-    return "–" if latency is None else _ms(latency.mean_us)
+def _mean_ms(latency: Latency) -> str:
+    """Format the mean. The median would jump between the figures of two regions that each send half of the requests."""
+    return "–" if latency.mean_us is None else _ms(latency.mean_us)
 
 
 def _ms(time_us: int) -> str:
