@@ -33,6 +33,7 @@ Shared by several of those:
 - `copy_picture`, `store_picture`, `replica_pair`: pictures of one copy, of what a node stores, and of two replicas.
 - `ledger`: the ledger's totals as a bar.
 - `spoilers`: when a level's lesson may be shown unasked.
+- `timeline`: each region's outcomes and faults over time, before, during and after a shift.
 - `wording`: names and phrases.
 
 The `__init__` modules import nothing, so that a screen loads only the views it needs.

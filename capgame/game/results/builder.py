@@ -10,6 +10,7 @@ from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.availability import availability_bounds
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.dirty_reads import find_dirty_reads
+from capgame.game.results.faults import played_fault
 from capgame.game.results.latency import latency_result
 from capgame.game.results.schema import (
     RESULT_FORMAT,
@@ -82,6 +83,10 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
         ledger=worst.ledger,
         takeovers=list_takeovers(judged, service, min(until, session.duration)),
         latency=worst.latency,
+        outcomes=worst.outcomes,
+        faults=tuple(
+            played_fault(session, active) for active in session.nemesis.begun if session.should_report(active)
+        ),
         declined_failovers=tuple(service.cluster.evidence.declined_failovers),
     )
 
@@ -110,6 +115,7 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
         uncharged={str(AnomalyKind.FALSE_DECLINE): len(judge.free_declines)} if judge.free_declines else {},
         waived=_count_kinds([charge for charge in judge.distinct_charges if charge.refunded]),
         ledger=judge.ledger.totals,
+        outcomes={group: judge.meters.outcomes.times(group) for group in service.clients},
         latency=latency_result(offered, service.cluster.geography.groups),
     )
 

@@ -16,9 +16,11 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.history.operation import Operation
 from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.scoring.budgets import RunOutcome, Tally
+from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.game.scoring.refusals import RefusalCause
 from capgame.sim.moves import Move, MoveStatus
 from capgame.sim.moves.parser import parse_immediate_move
+from capgame.sim.nemesis.faults import Fault
 from capgame.values.declined_failover import DeclinedFailover
 from capgame.values.units import SECOND_US, format_duration, format_tenths
 from capgame.values.wire import UNSTORED, wire
@@ -184,6 +186,17 @@ class TimelineRow:
     waived: int = field(default=0, kw_only=True)  # of the wrong: those whose charge the final check took back
 
 
+@dataclass(frozen=True, slots=True)
+class PlayedFault:
+    """A fault as it happened."""
+
+    fault: Fault
+    target: str  # with its placeholders resolved
+    leader: str  # when it began
+    began: int
+    ended: int | None  # None while it lasts; the settling after the shift ends every fault
+
+
 @wire("Takeover", "at_us node previous automatic previous_stayed")
 @dataclass(frozen=True, slots=True)
 class Takeover:
@@ -223,6 +236,9 @@ class ProductResult:
     waived: Mapping[str, int] = field(default_factory=dict, kw_only=True)  # the part of `counts` that costs nothing
     ledger: LedgerTotals = field(default=LedgerTotals(), kw_only=True)
     latency: LatencyResult = field(default_factory=LatencyResult, kw_only=True)
+    outcomes: Mapping[str, OutcomeTimes] = field(  # by region with clients
+        default_factory=dict, kw_only=True, compare=False, repr=False, metadata=UNSTORED
+    )
 
 
 @wire(
@@ -268,6 +284,10 @@ class RunResult:
     ledger: LedgerTotals = field(default=LedgerTotals(), kw_only=True)
     takeovers: tuple[Takeover, ...] = field(default=(), kw_only=True)
     latency: LatencyResult = field(default_factory=LatencyResult, kw_only=True)
+    outcomes: Mapping[str, OutcomeTimes] = field(  # by region with clients
+        default_factory=dict, kw_only=True, compare=False, repr=False, metadata=UNSTORED
+    )
+    faults: tuple[PlayedFault, ...] = field(default=(), kw_only=True, compare=False, repr=False, metadata=UNSTORED)
     declined_failovers: tuple[DeclinedFailover, ...] = field(
         default=(), kw_only=True, compare=False, repr=False, metadata=UNSTORED
     )
@@ -317,7 +337,10 @@ def standing_counts(result: RunResult | ProductResult) -> dict[str, int]:
 
 def strip_details(result: RunResult) -> RunResult:
     """Return the result without its long lists, to save memory when keeping many."""
-    return replace(result, products=(), anomalies=(), refusals=(), timeline=(), digests=(), declined_failovers=())
+    return replace(
+        result, products=(), anomalies=(), refusals=(), timeline=(), digests=(), outcomes={}, faults=(),
+        declined_failovers=(),
+    )  # fmt: skip
 
 
 def budget_burn_series(result: RunResult) -> tuple[list[float], list[float]]:

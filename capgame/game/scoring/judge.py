@@ -289,6 +289,7 @@ class Judge:
         """List a charge under its operation, and log it if it is the first of its kind for that client group."""
         self._charges_by_operation.setdefault(op.id, []).append(len(self.charges))
         self.charges.append(charge)
+        self._note_wronged(op)
         self._note_missed_version(charge.anomaly)
         if self.log.is_first(f"{op.group} {charge.anomaly.kind}"):
             self.log.emit(AnomalyCharged(self.timeline.now, charge.anomaly))
@@ -307,8 +308,16 @@ class Judge:
     def _charge_on_top(self, anomaly: Anomaly) -> None:
         """Charge an anomaly's full price, whatever else its operation costs (rule 5)."""
         price = self._price(anomaly)
+        op = self._parent_operation(anomaly.operations[0])
         self.charges.append(Charge(anomaly, price))
-        self.meters.spend(self._parent_operation(anomaly.operations[0]), price)
+        self.meters.spend(op, price)
+        self._note_wronged(op)
+
+    def _note_wronged(self, op: Operation) -> None:
+        """File a charged operation on the timeline. A refund wrongs the customer who bought the ticket."""
+        if op.id in self.ticket_refunds:
+            op = self._parent_operation(self.ticket_refunds[op.id])
+        self.meters.outcomes.note_wrong(op)
 
     def contracts_against(self, anomaly: Anomaly) -> list[str]:
         """Return the contracts that an anomaly breaks, whether or not the level has them."""
@@ -472,6 +481,8 @@ class Judge:
         self.charges[read_index] = replace(read_charge, price=still_due or ZERO, refunded=not still_due)
         read = self._parent_operation(read_charge.anomaly.operations[0])
         self.meters.waive(read, amount, is_whole=not still_due)
+        if all(charge.refunded for charge in self._charges_of(read.id)):
+            self.meters.outcomes.note_waived(read)
 
     def _harmed_update(self, charge: Charge) -> HarmedUpdate | None:
         """Return the update that a final charge blames, with the amount that may go towards waiving reads.

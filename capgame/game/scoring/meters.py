@@ -17,6 +17,7 @@ from operator import attrgetter
 
 from capgame.checkers.history.operation import Operation
 from capgame.game.scoring.budgets import Tally, lookup_amount
+from capgame.game.scoring.outcome_log import OutcomeLog
 from capgame.game.scoring.refusals import IN_TIME, LATE, REFUSED, ResponseStatus, response_status
 from capgame.game.scoring.windows import SERVED, BurnRate, GroupWindow, SlidingWindow, WindowEntry
 from capgame.values.units import SECOND_US
@@ -66,6 +67,7 @@ class Meters:
         self, groups: Iterable[str], duration_us: int, tally: Tally, weights: Mapping[str, Decimal] | None = None
     ) -> None:
         self.tally = tally
+        self.outcomes = OutcomeLog()
         self._weights = weights or {}
         self._rows: list[OperationCounts] = []
         self.extend_duration(duration_us)
@@ -96,8 +98,11 @@ class Meters:
             self._groups[op.group].ended(op.id, status, _failure_reason(op, status))
         elif status is IN_TIME:
             self._groups[op.group].put(op.ended, op.id, SERVED)
+            self.outcomes.note_served(op, op.ended)
         else:
             self._record_miss(op, op.ended, status)
+        if status is LATE:
+            self.outcomes.note_late(op)
 
     def charged(self, op: Operation, price: Decimal) -> None:
         """Charge a completed operation to the truth budget."""
@@ -178,6 +183,7 @@ class Meters:
         weight = lookup_amount(self._weights, op.f)
         self._missed.add(op.id)
         self.missed_at[op.group] = at
+        self.outcomes.note_missed(op, at)
         self._row(op).missed += 1
         self._groups[op.group].put(at, op.id, WindowEntry(status, why=_failure_reason(op, status)))
         self.tally.uptime.spend(weight)

@@ -20,6 +20,8 @@ from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.values.units import WHOLE_PPM
 from capgame.views.forecast.view import ComingFault, ForecastView
+from capgame.views.timeline.places import fault_places, possible_places
+from capgame.views.timeline.view import FaultPlace
 from capgame.views.wording.cuts import FaultStart, name_sides, timeline_labels
 
 
@@ -42,14 +44,19 @@ def _standing_view(knowledge: Knowledge, _wording: Wording) -> tuple[ForecastVie
     level, forecast = knowledge.level, knowledge.forecast
     topology = build_topology(level)
     crowds, demand = tuple(forecast.crowds.items()), _describe_demand(level, forecast)
-    view = ForecastView(level.duration_us, (), crowds, demand, is_only_told=not level.forecast)
+    view = ForecastView(
+        level.duration_us, (), crowds, demand, is_only_told=not level.forecast, regions=(*topology.regions,)
+    )
     return view, knowledge.faults.convert(lambda fault: coming_fault(fault, topology))
 
 
 def coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
-    if not fault.variants[0].target:
-        kind = fault_tag(fault.variants[0])
-        return ComingFault((kind, kind, kind), fault.begins, fault.ends, fault.certain, word=fault.variants[0].word)
+    first = fault.variants[0]
+    if not first.target:
+        tag = fault_tag(first)
+        return ComingFault(
+            (tag,) * 3, fault.begins, fault.ends, fault.certain, word=first.word, kind=first.spec.drawn_as
+        )
     by_length = zip(*(_labels(variant, topology) for variant in fault.variants), strict=True)
     labels = [join_names(list(dict.fromkeys(names)), "or") for names in by_length]
     full, brief, tag = (label if fault.certain else punctuate("{}?", label) for label in labels)
@@ -60,10 +67,17 @@ def coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
         fault.ends,
         fault.certain,
         is_between_replicas,
-        word=fault.variants[0].word,
+        word=first.word,
         name=labels[0],
         flaps=all(variant.flap for variant in fault.variants),
+        kind=first.spec.drawn_as,
+        places=possible_places([_places(variant, topology) for variant in fault.variants]),
     )
+
+
+def _places(fault: Fault, topology: Topology) -> tuple[FaultPlace, ...]:
+    start = FaultStart(fault, fault.target, "")
+    return fault_places(start, topology, timeline_labels([start], topology)[0])
 
 
 def _is_between_replicas(fault: Fault, topology: Topology) -> bool:

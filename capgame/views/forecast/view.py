@@ -6,8 +6,10 @@ from dataclasses import dataclass
 
 from capgame.i18n import tr
 from capgame.levels.sections.forecast import CrowdStep
+from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.sim.nemesis.variation import TimeRange
 from capgame.values.units import format_instant
+from capgame.views.timeline.view import FaultPlace
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,6 +22,8 @@ class ComingFault:
     word: str = ""  # its kind
     name: str = ""  # the longest label, without the mark of a fault that may not come
     flaps: bool = False
+    kind: FaultStyle = FaultStyle.WARNING
+    places: tuple[FaultPlace, ...] = ()  # the regions that it may hit
 
     @property
     def sentence(self) -> str:
@@ -43,6 +47,7 @@ class ForecastView:
     is_only_told: bool = False  # the level has no `forecast`, so the screen makes no room for one
     is_selectable: bool = False  # a click on a fault draws it on the map
     selected: int | None = None  # the index of that fault
+    regions: tuple[str, ...] = ()  # all of them, in the map's order
 
 
 def format_times(times: TimeRange) -> str:

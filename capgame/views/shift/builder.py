@@ -34,6 +34,7 @@ from capgame.views.shift.observe import observe
 from capgame.views.shift.replica_data import with_replica_data
 from capgame.views.shift.replica_status import replica_statuses
 from capgame.views.shift.stores.pictures import with_stores
+from capgame.views.shift.timeline import outcome_rows
 from capgame.views.shift.view import AttentionView, DisplayOptions, MoveMark, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import describe_stranded_stock
@@ -93,6 +94,7 @@ def build_shift_view(
         log=state.pager,
         seconds=state.seconds,
         faults=state.fault_spans,
+        timeline_rows=outcome_rows(session, visibility, status.as_of_us),
         moves=_move_marks(session),
         verbs=verb_views(session, nodes),
         knobs=knob_views(session),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from itertools import chain, pairwise, product
 
+from capgame.game.results.faults import leader_at
 from capgame.game.session import Session
 from capgame.sim.cluster import client_endpoint
 from capgame.sim.monitor import SiteMonitor, console_monitor
@@ -120,17 +121,12 @@ def cut_sides(session: Session, active: ActiveFault) -> CutSides | None:
 
 
 def fault_start(session: Session, active: ActiveFault) -> FaultStart:
-    return FaultStart(active.fault, active.target or active.fault.target, _leader_at(session, active.began))
+    return FaultStart(active.fault, active.target or active.fault.target, leader_at(session, active.began))
 
 
 def _main_side(session: Session, sides: Sequence[Side], began: int) -> Side:
     """Return the side with the most nodes. Ties go to the side that led when the cut began, so they stay decided."""
-    return main_side(sides, session.nemesis.topology, _leader_at(session, began))
-
-
-def _leader_at(session: Session, at: int) -> str:
-    cluster = session.cluster
-    return next((takeover.node for takeover in reversed(cluster.takeovers) if takeover.at <= at), cluster.members[0])
+    return main_side(sides, session.nemesis.topology, leader_at(session, began))
 
 
 def link_fault_views(session: Session, target: TargetKind, visibility: VisibilityFilter) -> tuple[CutView, ...]:

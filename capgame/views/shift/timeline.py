@@ -1,21 +1,25 @@
-"""The timeline's part of the observed state: the outcomes of each second, and the faults with their labels."""
+"""The timeline's part of the observed state: the outcomes by second and by region, and the faults with their labels."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
 from capgame.analyses.account.fallbacks import find_fallbacks
+from capgame.game.results.faults import played_fault
+from capgame.game.results.schema import PlayedFault
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
 from capgame.sim.nemesis.descriptions import fault_tag
 from capgame.sim.nemesis.kinds import FaultStyle
+from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.sim.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import FaultActive
-from capgame.views.shift.cluster_map import fault_start
 from capgame.views.shift.view import FaultSpan, SecondView
-from capgame.views.shift.visibility import VisibilityFilter
-from capgame.views.wording.cuts import timeline_labels
+from capgame.views.shift.visibility import VisibilityFilter, is_group_out_of_sight
+from capgame.views.timeline.places import fault_places
+from capgame.views.timeline.view import FaultPlace, TimelineRow, outcomes_before
+from capgame.views.wording.cuts import FaultStart, timeline_labels
 
 
 def second_views(session: Session, until: int) -> tuple[SecondView, ...]:
@@ -26,19 +30,47 @@ def second_views(session: Session, until: int) -> tuple[SecondView, ...]:
     )
 
 
+def outcome_rows(session: Session, visibility: VisibilityFilter, as_of_us: int) -> tuple[TimelineRow, ...]:
+    """Return a row for each region, with its customers' outcomes up to `as_of_us`, or until it went out of sight."""
+    log = session.judge.meters.outcomes
+    rows = []
+    for region in session.nemesis.topology.regions:
+        if region not in session.clients:
+            rows.append(TimelineRow(region))
+        elif is_group_out_of_sight(session, region):
+            since = visibility.lost_sight_at()
+            rows.append(TimelineRow(region, outcomes=outcomes_before(log.times(region), since), hidden_since=since))
+        else:
+            rows.append(TimelineRow(region, outcomes=outcomes_before(log.times(region), as_of_us + 1)))
+    return tuple(rows)
+
+
+def played_spans(faults: Sequence[PlayedFault], topology: Topology, duration: int) -> list[FaultSpan]:
+    """Label the faults, and find their places."""
+    starts = [FaultStart(played.fault, played.target, played.leader) for played in faults]
+    spans = []
+    for played, start, label in zip(faults, starts, timeline_labels(starts, topology), strict=True):
+        fault = played.fault
+        span = FaultSpan(
+            label,
+            fault.spec.drawn_as,
+            played.began,
+            played.ended,
+            fault_tag(fault),
+            places=fault_places(start, topology, label),
+            never_ends=played.ended is not None and played.began < duration <= played.ended,
+        )
+        spans.append(span)
+    return spans
+
+
 def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda _: True) -> tuple[FaultSpan, ...]:
     """Return the faults that have begun and pass `shown`, the fallbacks to async, and the announced faults."""
     known = [*filter(shown, session.nemesis.begun)]
+    played = [played_fault(session, active) for active in known]
+    spans = played_spans(played, session.nemesis.topology, session.duration)
     started = [
-        FaultSpan(
-            label,
-            active.fault.spec.drawn_as,
-            active.began,
-            session.clock_reset_at(active, active.machines) or active.ended,  # resetting a clock ends its fault
-            fault_tag(active.fault),
-            (fault_claim(active, session.now),),
-        )
-        for active, label in zip(known, label_faults(session, known), strict=True)
+        span._replace(claims=(fault_claim(active, session.now),)) for active, span in zip(known, spans, strict=True)
     ]
     # A fallback would give away a fault that the player has not found.
     knows_every_fault = len(known) == len(session.nemesis.begun)
@@ -49,16 +81,13 @@ def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda 
 
 def _fallback_spans(session: Session) -> list[FaultSpan]:
     """Return a span for each time that a primary fell back to asynchronous replication."""
-    return [
-        FaultSpan(
-            tr("mechanisms.fell-back", node=fallback.node),
-            FaultStyle.LINK,
-            fallback.began,
-            fallback.ended,
-            tr("mechanisms.fell-back-tag"),
-        )
-        for fallback in find_fallbacks(session.cluster)
-    ]
+    spans = []
+    for fallback in find_fallbacks(session.cluster):
+        label = tr("mechanisms.fell-back", node=fallback.node)
+        place = FaultPlace(session.cluster.geography.nodes[fallback.node], label, label)
+        tag = tr("mechanisms.fell-back-tag")
+        spans.append(FaultSpan(label, FaultStyle.LINK, fallback.began, fallback.ended, tag, places=(place,)))
+    return spans
 
 
 def _warning_spans(session: Session) -> list[FaultSpan]:
@@ -77,7 +106,3 @@ def _warning_spans(session: Session) -> list[FaultSpan]:
 
 def fault_claim(active: ActiveFault, now: int) -> FaultActive:
     return FaultActive(active.fault.word, active.target, active.began, now if active.ended is None else active.ended)
-
-
-def label_faults(session: Session, faults: Sequence[ActiveFault]) -> list[str]:
-    return timeline_labels([fault_start(session, active) for active in faults], session.nemesis.topology)

@@ -25,6 +25,7 @@ from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
 from capgame.views.requests import RequestsView
 from capgame.views.store_picture import StorePicture
+from capgame.views.timeline.view import FaultPlace, TimelineRow
 
 
 class NodeState(Keyword):
@@ -316,6 +317,8 @@ class FaultSpan(NamedTuple):
     ends: int | None  # None while it lasts
     tag: str = ""  # a shorter label for narrow spans
     claims: tuple[Claim, ...] = ()
+    places: tuple[FaultPlace, ...] = ()  # the regions that it hits
+    never_ends: bool = False  # the shift is over, and the fault lasted to its end
 
 
 MAJOR_FAULT_KINDS = ("cut", "crash", "pause")
@@ -471,6 +474,7 @@ class ShiftView:
     most_stars: int = 0  # those beyond `stars` are open: later traffic or the hidden cause decides
     round_trips: tuple[tuple[str, str, int], ...] = ()  # the two nodes and the time of each link to label
     stores: Mapping[str, StorePicture] = field(default_factory=dict)  # by node; empty unless they are to be drawn
+    timeline_rows: tuple[TimelineRow, ...] = ()  # each region's outcomes; `shift_timeline` adds the faults
     knob_words: tuple[tuple[str, str], ...] = ()  # (name, what it does at its value) for `shown_knobs`
 
     @property

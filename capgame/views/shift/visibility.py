@@ -164,7 +164,7 @@ class VisibilityFilter:
             if line.kind == "wrong":
                 return line if line.at <= as_of_us else None
             return None if line.kind in ("info", "late") else line
-        if self.out_of_sight and line.kind in ("wrong", "late", "info") and line.at >= self._lost_sight_at():
+        if self.out_of_sight and line.kind in ("wrong", "late", "info") and line.at >= self.lost_sight_at():
             return None
         if all(line.at < active.began for active in self.unseen_faults):
             return line
@@ -193,14 +193,14 @@ class VisibilityFilter:
         stars, third = self.certain_stars(tallies)
         return 3 if third and min(tally.score for tally in tallies) >= third[0] else stars
 
-    def _lost_sight_at(self) -> int:
+    def lost_sight_at(self) -> int:
         """Return when the earliest of the present cuts of the console's links began."""
         session = self._session
         cuts = (active for active in session.nemesis.active if any(CONSOLE_ENDPOINT in pair for pair in active.pairs))
         return min((active.began for active in cuts), default=session.now)
 
     def _unreached(self, node: NodeView) -> NodeView:
-        return replace(_blank_node(node), seen_us_ago=max(self._session.now - self._lost_sight_at(), 1))
+        return replace(_blank_node(node), seen_us_ago=max(self._session.now - self.lost_sight_at(), 1))
 
     def _with_symptoms_only(self, node: NodeView) -> NodeView:
         """Return the view of a node without whatever would name an undiscovered fault. A stopped node looks silent."""

@@ -32,26 +32,34 @@ class CutSides(NamedTuple):
 
 
 def name_sides(start: FaultStart, topology: Topology) -> CutSides | None:
-    """Return the sides of a symmetric cut in two, or None for any other fault and for an unresolved target.
+    """Return the sides of a symmetric cut in two for display, or None if `split_sides` finds none."""
+    sides = split_sides(start, topology)
+    if sides is None:
+        return None
+    apart, others = sides
+    first, second = (capitalize_regions(list_endpoints(side), " ".join(side), topology.regions) for side in sides)
+    return CutSides(first, "" if others == [WILDCARD] else second, len(apart) + apart[0].startswith(CLIENT_PREFIX))
+
+
+def split_sides(start: FaultStart, topology: Topology) -> tuple[list[str], list[str]] | None:
+    """Return the names that a symmetric cut in two cuts off, and those on its other side.
 
     Of a cut between regions, the side that is cut off is the one that the map marks. Otherwise it is the shorter one.
+    Return None for any other fault, and for an unresolved target.
     """
     cut = parse_cut(start.target) if start.fault.cuts_links else None
     if not isinstance(cut, SymmetricCut) or len(cut.sides) != 2 or has_placeholders(cut):
         return None
     if topology.has_placement:
         topology = topology.without_empty_regions()  # so that `*` stands for the same regions under every design
-    names, shape = [[name.text for name in side] for side in cut.sides], classify_cut(cut, topology)
-    if shape.kind == "regions":
-        index = 1 - shape.sides.index(main_side(shape.sides, topology, start.leader))
-        apart = [*shape.sides[index]] if WILDCARD in names[index] else names[index]
-        others = names[1 - index]
-    else:
+    names = [[name.text for name in side] for side in cut.sides]
+    shape = classify_cut(cut, topology)
+    if shape.kind != "regions":
         apart, others = sorted(names, key=lambda side: (side == [WILDCARD], len(side)))
-    first, second = (
-        capitalize_regions(list_endpoints(side), " ".join(side), topology.regions) for side in (apart, others)
-    )
-    return CutSides(first, "" if others == [WILDCARD] else second, len(apart) + apart[0].startswith(CLIENT_PREFIX))
+        return apart, others
+    index = 1 - shape.sides.index(main_side(shape.sides, topology, start.leader))
+    apart = [*shape.sides[index]] if WILDCARD in names[index] else names[index]
+    return apart, names[1 - index]
 
 
 def main_side(sides: Sequence[tuple[str, ...]], topology: Topology, leader: str) -> tuple[str, ...]:
