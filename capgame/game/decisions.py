@@ -16,15 +16,17 @@ from capgame.values.units import format_clock
 def describe_decisions(run: ScoredRun) -> list[str]:
     """Return the offer, each setting of the plan, and each move that took effect."""
     moves = (describe_timed_move(move.text, move.at_us) for move in run.result.moves_done)
-    return [run.result.offer, *describe_plan(run), *moves]
+    return [run.result.offer, *describe_settings(run).values(), *moves]
 
 
-def describe_plan(run: ScoredRun) -> list[str]:
-    """Return each setting of the plan. A value that the choice page doesn't offer is marked."""
+def describe_settings(run: ScoredRun) -> dict[str, str]:
+    """Return each setting of the plan, by its knob. A value that the choice page doesn't offer is marked."""
     knobs = run.plan_knobs
     unoffered = unoffered_knobs(run.level, run.result.offer, knobs)
     settings = {name: describe_knob(run.level, name, value) for name, value in knobs.items() if value}
-    return [tr("whatif.not-offered", setting=text) if name in unoffered else text for name, text in settings.items()]
+    return {
+        name: tr("whatif.not-offered", setting=text) if name in unoffered else text for name, text in settings.items()
+    }
 
 
 def unoffered_knobs(level: Level, offer: str, knobs: Mapping[str, str]) -> list[str]:

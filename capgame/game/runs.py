@@ -12,6 +12,7 @@ from typing import Self, Unpack
 
 from capgame.game.config import RunConfig
 from capgame.game.headless import HeadlessRun, RunChoices, RunOptions
+from capgame.game.placement import Design
 from capgame.game.results.schema import RunResult
 from capgame.i18n import LevelWords
 from capgame.levels.level import Level
@@ -31,6 +32,11 @@ class PlannedRun:
         if self.loaded_level.placement is None:
             return draw_night(self.loaded_level, self.choices.seed)
         return self.config().level
+
+    @cached_property
+    def design(self) -> Design | None:
+        """Where the run has its machines and roles; None in a level without placement."""
+        return None if self.loaded_level.placement is None else self.config().design
 
     def config(self) -> RunConfig:
         """Return the configuration for a session. Raises BadInput if the level does not allow the choices."""

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from enum import Enum
 
 from capgame.errors import BadInput
-from capgame.game.decisions import describe_plan
+from capgame.game.decisions import describe_settings
 from capgame.game.results.schema import RunResult
 from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_prose
@@ -157,6 +157,6 @@ def design_facts(run: ScoredRun) -> tuple[tuple[str, str], ...]:
     more = [tr("screens.and-more", count=len(done) - MAX_MOVES_SHOWN)] if len(done) > MAX_MOVES_SHOWN else []
     return (
         (tr("shared.with"), tr("shared.offer-night", offer=run.result.offer, seed=run.result.seed)),
-        *([(tr("shared.settings"), " · ".join(plan))] if (plan := describe_plan(run)) else []),
+        *([(tr("shared.settings"), " · ".join(plan.values()))] if (plan := describe_settings(run)) else []),
         (tr("screens.moves-row"), " · ".join([*done[:MAX_MOVES_SHOWN], *more]) or tr("report.none")),
     )

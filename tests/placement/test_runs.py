@@ -230,8 +230,9 @@ def test_a_report_names_the_best_placements_only_with_three_stars(tmp_path, suff
         command("report", str(replay), "--out", str(page))
         return page.read_text(encoding="utf-8")
 
-    assert "west:1 mid:1 east:1" not in report("--knob", "place=east:3")
-    assert "west:1 mid:1 east:1" in report("--play", "reference")
+    best = "1 in WEST, 1 in MID and 1 in EAST"
+    assert best not in report("--knob", "place=east:3")
+    assert best in report("--play", "reference")
 
 
 def test_without_known_plays_the_other_offers_are_compared_on_the_players_placement():

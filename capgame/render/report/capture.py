@@ -17,7 +17,7 @@ from capgame.game.runs import ScoredRun
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.game.shell_commands import command_for_recipient, command_for_run
-from capgame.i18n import LevelWords, in_level_words, tr
+from capgame.i18n import LevelWords, about_another_player, in_level_words, tr
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_code import encode_run_if_it_fits
@@ -140,7 +140,8 @@ class FrameRecorder:
     def _capture_frame(self, session: Session) -> None:
         for index in range(len(session.services)):
             session.shown = index
-            self._views.setdefault(index, []).append(build_shift_view(session))
+            with about_another_player():  # a report's reader may not have played
+                self._views.setdefault(index, []).append(build_shift_view(session))
         session.shown = 0
 
     def finish(self, result: RunResult, went_back: bool | None = None) -> CapturedRun:

@@ -5,18 +5,21 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import accumulate
 
-from capgame.game.decisions import describe_decisions
+from capgame.game.decisions import describe_timed_move
 from capgame.game.results.schema import RunResult, TimelineRow
+from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import in_level_words, tr, tr_prose
 from capgame.records.share_text import OUTCOME_LABELS, STARS_MAX
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.report.budget_history import budgets_over_time
 from capgame.render.report.capture import CapturedRun
+from capgame.render.report.design import describe_other_settings
 from capgame.render.report.html import escape_html
 from capgame.render.text import clip_middle, text_width
 from capgame.runtime.file_kinds import with_checksum_comment
 from capgame.values.units import WHOLE_PPM, format_fraction
+from capgame.views.wording.designs import describe_design
 
 WIDTH = 1200
 HEIGHT = 630
@@ -55,11 +58,17 @@ def _heading_elements(captured: CapturedRun) -> Iterator[str]:
     yield _svg_text(MARGIN, 172, title, min(76.0, 1_300 / max(1, text_width(title))), font_weight="700")
     subtitle = tr("pages.card-how", offer=result.offer, count=len(result.moves_done), seed=result.seed.strip())
     yield _svg_text(MARGIN, 220, clip_middle(subtitle, 60, 30), 27, DARK_PALETTE.muted)
-    decisions = " · ".join(describe_decisions(captured.scored)[1:])
+    decisions = " · ".join(_describe_decisions(captured.scored))
     yield _svg_text(MARGIN, 250, clip_middle(decisions, 95, 20), 20, DARK_PALETTE.muted)
     right = WIDTH - MARGIN
     yield _svg_text(right, 172, str(result.score), 96, font_weight="700", text_anchor="end")
     yield _svg_text(right, 220, OUTCOME_LABELS[result.outcome], 27, DARK_PALETTE.muted, text_anchor="end")
+
+
+def _describe_decisions(run: ScoredRun) -> list[str]:
+    design = describe_design(run.planned.design) if run.planned.design else []
+    moves = [describe_timed_move(move.text, move.at_us) for move in run.result.moves_done]
+    return [*design, *describe_other_settings(run), *moves]
 
 
 def _star_elements(result: RunResult, *, is_hollow: bool) -> Iterator[str]:

@@ -8,7 +8,9 @@ from collections.abc import Iterable, Iterator
 from capgame.errors import sanitize
 from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
 from capgame.render.report import overview
+from capgame.render.report.answer_times import answer_times
 from capgame.render.report.capture import CapturedRun
+from capgame.render.report.design import describe_distances
 from capgame.render.report.trade_off import comparison_lines, comparison_text
 from capgame.runtime.file_kinds import with_checksum_comment
 from capgame.values.units import format_clock
@@ -37,6 +39,7 @@ def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") 
         *_spoiler_parts(captured),
         [_heading("pages.impact"), "", *_meter_table(captured)],
         _impact_lines(captured),
+        *_answer_time_parts(captured),
         [_heading("pages.timeline"), "", *_timeline_table(captured)],
         [_heading("pages.causes"), "", *_cause_lines(captured)],
         *_closing_parts(captured, file_name or f"{overview.default_file_stem(result)}.md", site),
@@ -114,6 +117,13 @@ def _meter_table(captured: CapturedRun) -> Iterator[str]:
 def _impact_lines(captured: CapturedRun) -> list[str]:
     bar = final_ledger_bar(captured.scored) if captured.items else None
     return list(_bullets([bar.text if bar else "", describe_hidden_costs(captured.scored)]))
+
+
+def _answer_time_parts(captured: CapturedRun) -> Iterator[list[str]]:
+    times = answer_times(captured.result)
+    rule = "|---|" + "---:|" * (len(times.head) - 1)
+    yield [_heading("overview.times"), "", _table_row(*times.head), rule, *(_table_row(*row) for row in times.rows)]
+    yield [escape_markdown(join_sentences(tr("overview.times-about"), describe_distances(captured.level)))]
 
 
 def _timeline_table(captured: CapturedRun) -> Iterator[str]:

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 
 from capgame.analyses.correctness import result_correctness
 from capgame.game.config import RunConfig
-from capgame.game.decisions import describe_plan
 from capgame.game.results.schema import RunResult
 from capgame.game.shell_commands import command_for_recipient, load_arguments_for
 from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_prose, tr_term
@@ -15,6 +14,8 @@ from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.share_text import format_outcome
 from capgame.render.report.capture import CapturedRun
+from capgame.render.report.design import describe_cluster, describe_other_settings
+from capgame.render.report.faults import list_faults
 from capgame.values.units import format_clock, format_fraction, format_ms, format_share
 from capgame.views.account.items import describe_omitted, leading_items
 from capgame.views.briefing.cards import strategy_card
@@ -22,15 +23,12 @@ from capgame.views.briefing.contract import contract_view
 from capgame.views.debrief.ending import correctness_usage, describe_broken_limits
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.debrief.theorem import theorem_remark
-from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import (
     describe_prices,
     describe_usage,
     format_cost,
     name_unit,
 )
-
-MAX_FAULTS, MAX_MOVES = 4, 6
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,13 +63,19 @@ def introduction(captured: CapturedRun) -> str:
 
 
 def opening_sections(captured: CapturedRun, *, has_rows: bool = False) -> tuple[Section, ...]:
-    """Return what the level asked, what the player chose, and what came of it, less what rows of meters show."""
+    """Return what the level asked, what the player chose, the faults and the outcome, less what rows of meters show."""
     parts = captured.run.config.parts
     asked = [_of_product(part, join_sentences(*_promises(part, captured.result))) for part in parts]
+    chosen = [_of_product(part, _offer(part)) for part in parts]
+    if captured.level.placement:
+        chosen.append(describe_cluster(captured.scored))
+    else:
+        asked.append(describe_cluster(captured.scored))
     outcome = _cause(captured) if has_rows else _outcome(captured)
     return (
-        Section(tr("overview.asked"), (*asked, *_faults(captured))),
-        Section(tr("overview.chosen"), (*(_of_product(part, _offer(part)) for part in parts), *_actions(captured))),
+        Section(tr("overview.asked"), tuple(asked)),
+        Section(tr("overview.chosen"), (*chosen, *_actions(captured))),
+        Section(tr("overview.faults"), tuple(list_faults(captured.scored)) or (tr("overview.no-faults"),)),
         Section(tr("overview.outcome"), tuple(filter(None, outcome))),
     )
 
@@ -127,14 +131,6 @@ def _promises(part: RunConfig, run: RunResult) -> Iterator[str]:
         yield tr("overview.forbidden", kinds=join_names(forbidden, "or"))
 
 
-def _faults(captured: CapturedRun) -> Iterator[str]:
-    spans = [span for span in fault_spans(captured.run.judged) if span.kind != "warning"]
-    for span in spans[:MAX_FAULTS]:
-        yield tr("overview.fault", time=format_clock(span.begins, tenths=False), fault=span.label)
-    if len(spans) > MAX_FAULTS:
-        yield tr("pages.and-more", count=len(spans) - MAX_FAULTS)
-
-
 def _offer(part: RunConfig) -> str:
     card = strategy_card(part)
     name = card.title if part.offer.name == part.offer.strategy else punctuate("{} ({})", card.title, part.offer.name)
@@ -143,14 +139,12 @@ def _offer(part: RunConfig) -> str:
 
 
 def _actions(captured: CapturedRun) -> Iterator[str]:
-    if plan := describe_plan(captured.scored):
+    if plan := describe_other_settings(captured.scored):
         yield tr("overview.knobs", knobs=join_names(plan, ""))
     moves = [move for move in captured.result.moves if move.done or move.refused]
-    for move in moves[:MAX_MOVES]:
+    for move in moves:
         effect = move.move.row.help if move.done else tr("overview.refused", why=move.why)
         yield tr("overview.move", time=format_clock(move.at_us, tenths=False), move=move.text, effect=effect)
-    if len(moves) > MAX_MOVES:
-        yield tr("pages.and-more", count=len(moves) - MAX_MOVES)
     if not moves:
         yield tr("overview.no-moves")
 

@@ -7,8 +7,9 @@ from collections.abc import Iterable
 from capgame.i18n import tr
 from capgame.render.charts.ledger import STATE_STYLES
 from capgame.render.report import overview
+from capgame.render.report.answer_times import answer_times
 from capgame.render.report.capture import CapturedRun
-from capgame.render.report.html import Markup, escape_html
+from capgame.render.report.html import Markup, escape_html, html_table
 from capgame.render.report.result_rows import best_known_html, report_table
 from capgame.render.report.trade_off import comparison_lines, comparison_svg
 from capgame.views.debrief.meters import final_ledger_bar
@@ -18,6 +19,12 @@ def opening(captured: CapturedRun) -> Markup:
     parts = overview.opening_sections(captured, has_rows=True)
     sections = (_section(part.heading, _list("ul", part.lines)) for part in parts)
     return Markup("".join(sections) + _ledger(captured))
+
+
+def answer_times_section(captured: CapturedRun) -> Markup:
+    times = answer_times(captured.result)
+    body = html_table(times.head, *times.rows) + _element("p", tr("overview.times-about"))
+    return Markup(_section(tr("overview.times"), body))
 
 
 def chart_and_lesson(captured: CapturedRun) -> Markup:

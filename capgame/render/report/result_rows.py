@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from capgame.analyses.plays import PlayPoint
 from capgame.i18n import punctuate, tr
 from capgame.render.indicators import cap_label_text
 from capgame.render.report.capture import CapturedRun
@@ -12,6 +13,7 @@ from capgame.strategies.cap import CapLabel
 from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.rows import Reading, ResultRow, ResultTable, result_table
 from capgame.views.debrief.view import offer_views
+from capgame.views.wording.designs import describe_design
 
 # Positions along a meter, in percent of its limit.
 _LIMIT, _SPILL_MIN, _END = 100, 104, 120
@@ -27,7 +29,20 @@ def report_table(captured: CapturedRun) -> ResultTable:
         is_revealed=result.won and result.stars == 3,
     )
     names = tr("overview.row-run", offer=view.yours.name), tr("overview.row-idle", count=len(result.moves_done))
-    return replace(table, runs=tuple(replace(row, name=name) for row, name in zip(table.runs, names, strict=False)))
+    own, *idle = (replace(row, name=name) for row, name in zip(table.runs, names, strict=False))
+    others = tuple(_with_design_in_words(row, view.yours) for row in table.others)
+    runs = (_with_design_in_words(own, view.yours), *idle)
+    return replace(table, runs=runs, others=others, heading=tr("result.best-known"))
+
+
+def _with_design_in_words(row: ResultRow, own: PlayPoint) -> ResultRow:
+    """Replace the game's short form of a row's design. A placement that the game hides stays hidden."""
+    play = row.play
+    if play is None or play.design is None:
+        return row
+    if row.hides_design and play.placement != own.placement:
+        return replace(row, remark=tr("placement.another"))
+    return replace(row, remark=tr("screens.semicolon").join(describe_design(play.design)))
 
 
 def runs_html(table: ResultTable) -> Markup:
@@ -57,13 +72,17 @@ def table_html(table: ResultTable) -> Markup:
 
 
 def _row(row: ResultRow) -> str:
-    name = row.name if row.label is CapLabel.UNKNOWN else punctuate("{} ({})", row.name, cap_label_text(row.label))
-    if row.remark:
-        name = f"{name} {row.remark}"
+    notes = "".join(f"<small>{escape_html(note)}</small>" for note in (row.remark, _explain_label(row.label)) if note)
     correctness = f'<span class="over">{escape_html(row.note)}</span>' if row.note else _meter(row.correctness)
     cells = "".join(f"<td>{cell}</td>" for cell in (_meter(row.uptime), correctness, escape_html(row.verdict)))
     classes = " ".join(["own"] * row.is_own + ["lost"] * row.is_lost)
-    return f'<tr class="{classes}"><th scope="row">{escape_html(name)}</th>{cells}</tr>'
+    return f'<tr class="{classes}"><th scope="row">{escape_html(row.name)}{notes}</th>{cells}</tr>'
+
+
+def _explain_label(label: CapLabel) -> str:
+    if label is CapLabel.UNKNOWN:
+        return ""
+    return punctuate("{}: {}", cap_label_text(label, long=True), tr(f"cards.meaning.{label.value}"))
 
 
 def _meter(reading: Reading) -> str:

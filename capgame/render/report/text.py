@@ -15,6 +15,9 @@ from capgame.game.runs import ScoredRun
 from capgame.game.scoring.judge import LASTING_KINDS, Judge
 from capgame.game.shell_commands import command_for_run
 from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
+from capgame.render.report.answer_times import answer_times
+from capgame.render.report.design import describe_cluster
+from capgame.render.report.faults import list_faults
 from capgame.render.report.result_text import (
     MAX_ITEMS,
     PAGE_WIDTH,
@@ -24,7 +27,7 @@ from capgame.render.report.result_text import (
     wrap_text,
 )
 from capgame.render.report.summary import DebriefSummary, summarize_run
-from capgame.render.text import text_width
+from capgame.render.text import hanging_indent, pad, text_width
 from capgame.sim.moves.parser import MOVE_SEPARATOR
 from capgame.views.debrief.lesson import find_ending
 from capgame.views.debrief.notes import describe_hidden_costs
@@ -51,9 +54,33 @@ def debrief_text(run: ScoredRun, summary: DebriefSummary, fewest: str = "", *, a
     max_items = len(summary.account.items) if all_items else MAX_ITEMS
     return join_paragraphs(
         [*title_lines(run), *result_lines(run, summary.account, max_items)],
+        _design_lines(run),
+        _fault_lines(run),
         [*_move_lines(run.result), *_note_lines(run, summary, fewest)],
         [tr("cli.digest", digest=run.result.digest)] if run.result.digest else [],  # a run on real servers has none
     )
+
+
+@in_level_words
+def _design_lines(run: ScoredRun) -> list[str]:
+    """Return what the player built and its answer times, or nothing in a level without placement."""
+    if run.level.placement is None:
+        return []
+    times = answer_times(run.result)
+    table = (times.head, *times.rows)
+    widths = [max(map(text_width, column)) for column in zip(*table, strict=True)]
+    lines = wrap_text(describe_cluster(run))
+    for name, *figures in table:
+        cells = [pad(figure, width, str.rjust) for figure, width in zip(figures, widths[1:], strict=True)]
+        lines.append(sanitize("  ".join(["", pad(name, widths[0]), *cells])))
+    return lines
+
+
+def _fault_lines(run: ScoredRun) -> list[str]:
+    faults = list_faults(run)
+    if not faults:
+        return []
+    return [tr("pages.faults"), *(line for fault in faults for line in hanging_indent("  ", fault, PAGE_WIDTH))]
 
 
 @in_level_words

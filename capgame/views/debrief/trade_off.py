@@ -16,13 +16,13 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, punctuate, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed
-from capgame.levels.placement import PLACE, format_placement
 from capgame.records.best_known import Distinction
 from capgame.records.save_entries import RecentRun
 from capgame.records.share_text import format_outcome
 from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.lanes import Lane, lane_marks
 from capgame.views.wording.correctness import name_unit
+from capgame.views.wording.designs import describe_design
 
 MAX_LISTED = 8
 
@@ -195,9 +195,11 @@ def describe_hidden_loss(point: PlayPoint) -> str:
 
 
 def describe_play(run: PlannedRun) -> list[str]:
-    """Return a play's placement, its changed settings and its moves."""
-    level = run.loaded_level
-    start = {PLACE: format_placement(level.placement.start)} if level.placement else {}
-    settings = [describe_knob(level, name, value) for name, value in (start | dict(run.choices.knobs)).items()]
+    """Return a play's design, its other changed settings and its moves."""
+    design = run.design
+    settings = describe_design(design) if design else []
+    for name, value in run.choices.knobs:
+        if design is None or name not in design.settings:
+            settings.append(describe_knob(run.loaded_level, name, value))
     moves = [describe_timed_move(move.text, move.at or 0) for move in timed_moves(run.choices)]
     return [*settings, *moves] or [tr("screens.no-moves")]

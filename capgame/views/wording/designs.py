@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from capgame.game.placement import Design
-from capgame.i18n import join_sentences, region_name, tr
+from capgame.i18n import join_names, join_sentences, region_name, tr, tr_term
 from capgame.levels.placement import Placement, format_counts, relocated_nodes
 from capgame.sim.moves import Move
 
@@ -14,6 +14,21 @@ def design_label(design: Design) -> str:
     """Return `1-0-2 ♛east`."""
     leaders = (f"♛{region}" for region in design.roles.values() if region)
     return " ".join((format_counts(design.placement), *leaders))
+
+
+def describe_design(design: Design) -> list[str]:
+    """Return `machines: 1 in WEST and 2 in EAST`, and `leader in EAST` for each role that has a region."""
+    counts = [
+        tr("placement.count-in", number=count, region=region_name(region))
+        for region, count in design.placement
+        if count
+    ]
+    roles = [
+        tr("placement.role-in", role=tr_term(role), region=region_name(region))
+        for role, region in design.roles.items()
+        if region
+    ]
+    return [tr("placement.machines-in", counts=join_names(counts)), *roles]
 
 
 def name_with_design(name: str, design: Design | None) -> str:

@@ -57,7 +57,7 @@ async def test_page_of_a_custom_level_has_the_best_plays_of_the_result():
     await analysis.load_rows(INLINE)
     page = page_of_replay(format_replay(ScoredRun(level, result)), "my level.html", "")
     in_the_open, _, spoilers = page.partition('<details id="spoilers">')
-    shown, folded = (re.findall(r"<td>([^<]+)</td></tr>", part) for part in (in_the_open, spoilers))
+    shown, folded = (re.findall(r"</div></td><td>([^<]+)</td></tr>", part) for part in (in_the_open, spoilers))
     assert shown == [row.verdict for row in analysis.table.runs]
     assert folded == [row.verdict for row in (analysis.table.runs[0], *analysis.table.others)]
     assert analysis.table.others

@@ -1,0 +1,28 @@
+"""A run's faults in words, with their times."""
+
+from __future__ import annotations
+
+from capgame.game.config import build_topology
+from capgame.game.runs import ScoredRun
+from capgame.i18n import in_level_words, punctuate, tr
+from capgame.values.units import format_clock
+from capgame.views.shift.timeline import played_spans
+from capgame.views.shift.view import FaultSpan
+
+
+@in_level_words
+def list_faults(run: ScoredRun) -> list[str]:
+    """Return a line for every fault that began, oldest first."""
+    result = run.result
+    duration_us = run.level.duration_us
+    end_us = duration_us if result.stopped_us is None else result.stopped_us
+    spans = played_spans(result.faults, build_topology(run.level), duration_us)
+    return [punctuate("{}: {}", _describe_period(span, end_us), span.label) for span in spans]
+
+
+def _describe_period(span: FaultSpan, end_us: int) -> str:
+    start = format_clock(span.begins, tenths=False)
+    if span.ends is None or span.ends >= end_us:
+        return tr("overview.to-the-end", start=start)
+    end = format_clock(span.ends, tenths=False)
+    return start if end == start else f"{start}–{end}"
