@@ -58,6 +58,7 @@ from capgame.sim.moves import LegalMoves, Move, MoveKind
 from capgame.sim.moves.attention import UNLIMITED_ATTENTION
 from capgame.sim.moves.parser import parse_immediate_move
 from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.partitions.resolution import name_machines
 from capgame.sim.nemesis.partitions.topology import HOLDER
 from capgame.sim.nemesis.runner import ActiveFault, FaultTransition, Nemesis
 from capgame.sim.stepped import SteppedTimeline
@@ -446,7 +447,13 @@ class Session:
         if active.fault.degrades_links and not self._is_announced(active):
             return
         if not self._is_recovery_logged(active, recovered):
-            self.log.emit(self._fault_end_event(replace(active, machines=recovered), still_cut=still_cut))
+            self.log.emit(self._fault_end_event(self._ended_for(active, recovered), still_cut=still_cut))
+
+    def _ended_for(self, active: ActiveFault, recovered: tuple[str, ...]) -> ActiveFault:
+        """Return the fault with only those of its machines that have `recovered`."""
+        if recovered == active.machines:
+            return replace(active)
+        return replace(active, machines=recovered, machine_names=name_machines(recovered, (), self.nemesis.topology))
 
     def _ongoing_faults(self) -> list[ActiveFault]:
         """Return the active faults that will outlast this instant. None outlasts the shift."""

@@ -192,7 +192,7 @@ async def test_dawn_names_the_main_causes_on_the_smallest_screen(tmp_path, monke
         await player.until(lambda: tr("week.account.pending") not in player.text)
         assert "6 lost writes" in line_with(player, tr("week.label.causes"))
         assert "“promote n2”" in player.text
-        assert "n3 and n4 down" in line_with(player, "61 failed requests")
+        assert "EU down" in line_with(player, "61 failed requests")
         assert player.app.screen.scroll_area.max_scroll_y == 0
 
 

@@ -127,10 +127,11 @@ def fault_clause(fault: Fault, target: str = "") -> str:
 def describe_fault_end(active: ActiveFault, *, still_cut: bool = False) -> str:
     """Return the pager sentence for a fault's end. `still_cut` says that another cut still blocks its links."""
     word = active.fault.word
+    names = active.machine_names
     if active.fault.takes_message:
         return tr("faults.hold-over", target=parse_message_target(active.target).label)
     if active.fault.spec.target is TargetKind.MACHINES:
-        return tr(f"faults.{word}-over", target=join_names(active.machines), count=len(active.machines))
+        return tr(f"faults.{word}-over", target=join_names(names), count=len(names))
     if active.fault.degrades_links:
         return tr(
             "faults.link-over-still-cut" if still_cut else "faults.link-over", target=describe_link_text(active.target)
@@ -151,7 +152,8 @@ def describe_ended_fault(active: ActiveFault) -> str:
     clause = describe_past_fault(active, tell=tr_capitalized)
     time = _format_length(active.ended - active.began)
     if active.crashed_nodes:
-        clause = tr("faults.crash-lasted", target=join_names(active.machines), count=len(active.machines), time=time)
+        names = active.machine_names
+        clause = tr("faults.crash-lasted", target=join_names(names), count=len(names), time=time)
     elif active.fault.spec.lasts:
         clause = tr("faults.any-lasted", fault=clause, time=time)
     return punctuate("{}.", clause)
@@ -275,7 +277,7 @@ def describe_past_fault(active: ActiveFault, called: Sequence[str] = (), tell: C
         case TargetKind.MESSAGE:
             return tell(f"faults.{fault.word}-past", target=parse_message_target(active.target).label)
         case _:
-            names = called or active.machines
+            names = called or active.machine_names
             return tell(
                 f"faults.{_message_kind(fault)}-past", target=join_names(names) or active.target, count=len(names)
             )

@@ -30,6 +30,7 @@ from capgame.sim.nemesis.partitions.resolution import (
     ResolveRole,
     bind_placeholders,
     has_placeholders,
+    name_machines,
     resolve_links,
     resolve_machines,
 )
@@ -64,11 +65,17 @@ class ActiveFault:
     shape: CutShape | None = None
     pairs: tuple[DirectedLink, ...] = ()
     machines: tuple[str, ...] = ()
+    machine_names: tuple[str, ...] = ()  # for the player, with regions in place of their machines
     closed: bool = True  # False while a flapping cut lets traffic through
     ended: int | None = None
     in_vain: bool = False  # the strategy rejected it
     why: str = ""  # the reason for that rejection
     release: Callable[[], None] | None = field(default=None, compare=False, repr=False)  # lets a held message go
+
+    @property
+    def named_target(self) -> str:
+        """The target in a text for the player: `city` if it hit the machines of that region."""
+        return " ".join(self.machine_names) or self.target or self.fault.target
 
     @property
     def stopped_nodes(self) -> tuple[str, ...]:
@@ -263,7 +270,9 @@ class Nemesis:
 
     def _start_machine_fault(self, active: ActiveFault) -> None:
         fault = active.fault
-        active.machines = resolve_machines(parse_machines(fault.target, fault.word), self.topology, self.resolve_role)
+        scripted = parse_machines(fault.target, fault.word)
+        active.machines = resolve_machines(scripted, self.topology, self.resolve_role)
+        active.machine_names = name_machines(active.machines, scripted, self.topology)
         active.target = " ".join(active.machines) or NOBODY
         for name in active.machines:
             self._machine_faults.begin(fault, name)

@@ -22,7 +22,7 @@ from capgame.views.sequence.fields import describe_body, failure_word, format_bo
 from capgame.views.sequence.view import MessageLog, MessageRow, RowKind, format_milliseconds
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.messages import message_label
-from capgame.views.wording.regions import client_label
+from capgame.views.wording.regions import capitalize_regions, client_label
 
 SLACK_US = 2_000  # a message counts as delayed after this much more than twice its usual transit time
 
@@ -125,9 +125,12 @@ class LogBuilder:
             is_hidden = self._visibility is not None and not self._visibility.shows_fault(active)
             if is_hidden or active.in_vain or active.began > until_us or ended < since_us:
                 continue
-            yield MessageRow(active.began, _describe_fault(active), RowKind.FAULT)
+            regions = self._session.nemesis.topology.regions
+            start = capitalize_regions(_describe_fault(active), active.named_target, regions)
+            yield MessageRow(active.began, start, RowKind.FAULT)
             if active.began < ended <= until_us:
-                yield MessageRow(ended, describe_fault_end(active), RowKind.REPAIR)
+                end = capitalize_regions(describe_fault_end(active), active.named_target, regions)
+                yield MessageRow(ended, end, RowKind.REPAIR)
 
     def _move_rows(self, since_us: int, until_us: int) -> Iterator[MessageRow]:
         for record in self._session.operator.records:
@@ -157,7 +160,7 @@ def _find_overtaken(messages: Sequence[SentMessage]) -> dict[SentMessage, SentMe
 def _describe_fault(active: ActiveFault) -> str:
     fault = active.fault
     options = ", ".join(f"{name}: {format_option(fault.word, name, value)}" for name, value in fault.options)
-    clause = fault_clause(fault, active.target)
+    clause = fault_clause(fault, active.named_target)
     return punctuate("{}.", punctuate("{} ({})", clause, options) if options else clause)
 
 

@@ -306,7 +306,7 @@ def _describe_fault(session: Session, active: ActiveFault, label: str) -> tuple[
         clause = _cut_clause(session, active)
         return clause, as_sentence(clause, names=tuple(session.cluster.machines))
     regions = session.nemesis.topology.regions
-    clause = capitalize_regions(fault_clause(fault, active.target), active.target, regions)
+    clause = capitalize_regions(fault_clause(fault, active.named_target), active.named_target, regions)
     if not fault.degrades_links:
         return clause, punctuate("{}.", clause)
     # Slow links that begin together may share one label, and the sentence is then about them all.

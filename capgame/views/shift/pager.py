@@ -107,7 +107,7 @@ def _as_things_stood(session: Session, event: events.Event, line: PagerLine) -> 
             return line._replace(text=calm_text)
         case events.PageRang(line=ActiveFault() as active) if _was_over(session, active, event.at):
             regions = tuple(session.nemesis.topology.regions)
-            return line._replace(text=capitalize_regions(describe_ended_fault(active), active.target, regions))
+            return line._replace(text=capitalize_regions(describe_ended_fault(active), active.named_target, regions))
     return line
 
 
@@ -160,7 +160,7 @@ def _describe_fault_event(event: events.Event, regions: Sequence[str]) -> PagerL
             return PagerLine(at, PagerKind.INFO, tr("console.fault-failed", fault=label, why=tr_reason(active.why)))
         case events.FaultEnded(fault=active, still_cut=still_cut):
             text = describe_fault_end(active, still_cut=still_cut)
-            return PagerLine(at, PagerKind.INFO, capitalize_regions(text, active.target, regions))
+            return PagerLine(at, PagerKind.INFO, capitalize_regions(text, active.named_target, regions))
         case events.NodeBooted(node=node):
             return PagerLine(at, PagerKind.INFO, tr("week.booted", node=node))
     raise TypeError(event)
@@ -169,7 +169,7 @@ def _describe_fault_event(event: events.Event, regions: Sequence[str]) -> PagerL
 def _describe_fault(active: ActiveFault, regions: Sequence[str]) -> str:
     if active.target == NOBODY:
         return tr("console.hit-nothing", fault=f"{active.fault.word}: {active.fault.target}")
-    target = active.target or active.fault.target
+    target = active.named_target
     return capitalize_regions(describe_fault(active.fault, target), target, regions)
 
 

@@ -8,11 +8,13 @@ from typing import NamedTuple
 from capgame.i18n import tr
 from capgame.sim.nemesis.descriptions import fault_labels, list_endpoints
 from capgame.sim.nemesis.faults import Fault
-from capgame.sim.nemesis.partitions.parser import parse_cut
-from capgame.sim.nemesis.partitions.resolution import has_placeholders
+from capgame.sim.nemesis.kinds import TargetKind
+from capgame.sim.nemesis.partitions.parser import parse_cut, parse_machines
+from capgame.sim.nemesis.partitions.resolution import has_placeholders, name_machines
 from capgame.sim.nemesis.partitions.shapes import classify_cut
 from capgame.sim.nemesis.partitions.syntax import WILDCARD, SymmetricCut
 from capgame.sim.nemesis.partitions.topology import Topology
+from capgame.sim.nemesis.runner import NOBODY
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.views.wording.regions import capitalize_regions
 
@@ -79,6 +81,7 @@ def main_side(sides: Sequence[tuple[str, ...]], topology: Topology, leader: str)
 
 def timeline_labels(starts: Sequence[FaultStart], topology: Topology) -> list[str]:
     """Return each fault's label. That of a cut starts with the side that the map marks as cut off."""
+    starts = [start._replace(target=_named_target(start, topology)) for start in starts]
     labels = fault_labels([(start.fault, start.target) for start in starts], topology)
     for index, start in enumerate(starts):
         if (sides := name_sides(start, topology)) is None:
@@ -88,3 +91,12 @@ def timeline_labels(starts: Sequence[FaultStart], topology: Topology) -> list[st
         else:
             labels[index] = tr("faults.alone-label", side=sides.apart)
     return labels
+
+
+def _named_target(start: FaultStart, topology: Topology) -> str:
+    """Return a fault's target, with regions in place of their machines."""
+    fault = start.fault
+    if fault.spec.target is not TargetKind.MACHINES:
+        return start.target
+    hit = [name.text for name in parse_machines(start.target, fault.word) if name.text != NOBODY]
+    return " ".join(name_machines(hit, parse_machines(fault.target, fault.word), topology)) or start.target

@@ -99,7 +99,7 @@ def test_customers_of_a_cut_off_backup_could_have_reached_the_primary():
 def test_the_fault_in_force_is_named_before_those_that_had_healed():
     view = next(view for view in items_of(case("regions-in-turn")) if view.item.median_us > 49_000_000)
     assert len(view.item.causes) > 1
-    assert view.cause.startswith("n4 and n5 down at 0:50, plus ")
+    assert view.cause.startswith("EU-WEST-1 down at 0:50, plus ")
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from itertools import combinations, product
 
 from capgame.sim.nemesis.partitions.syntax import (
@@ -66,6 +66,20 @@ def resolve_machines(side: CutSide, topology: Topology, resolve_role: ResolveRol
     named = {end for name in _bind_roles(tuple(nodes), resolve_role) for end in topology.endpoints(name.text)}
     holder = resolve_role(HOLDER) if len(nodes) < len(side) else ""
     return (*(node for node in topology.nodes if node in named), *((holder,) if holder else ()))
+
+
+def name_machines(machines: Sequence[str], scripted: CutSide, topology: Topology) -> tuple[str, ...]:
+    """Return the `machines` that a fault hit as the player is told them: `city` in place of `n3 n4 n5`.
+
+    A region stands for a single machine, or for none, only if the fault's `scripted` target names that region.
+    """
+    names = list(machines)
+    for region, nodes in topology.regions.items():
+        is_all_hit = len(nodes) > 1 and all(node in machines for node in nodes)
+        if is_all_hit or any(name.text == region for name in scripted):
+            names = [region if name in nodes else name for name in names]
+            names.append(region)
+    return tuple(dict.fromkeys(names))
 
 
 def resolve_links(cut: Cut, topology: Topology) -> tuple[DirectedLink, ...]:

@@ -347,7 +347,7 @@ class CaseNarrator:
         if self._cuts_the_link(active) and any(link.cut for link in self._snapshots[at_us].picture.links):
             return tr("case.cut", sides=join_names([self._wording.replica(side) for side in self._sides]))
         regions = self._run.judged.nemesis.topology.regions
-        clause = capitalize_regions(describe_past_fault(active), active.target, regions)
+        clause = capitalize_regions(describe_past_fault(active), active.named_target, regions)
         return tr("summary.fault", at=format_clock(active.began, tenths=False), fault=clause) if clause else ""
 
     def _describe_moves(self) -> str:
