@@ -86,6 +86,7 @@ def _measure_branch(level: Level, product: str, rerun: Rerun) -> PlayPoint:
 
 
 async def _measure_rest(session: Session, moves: TimedMoves, product: str) -> PlayPoint:
+    session.stop_tracing()
     Rerun.resume(session, moves).advance(session.duration)
     return play_point(ScoredRun(session.config.level, await finish_run(session)), product)
 

@@ -25,6 +25,7 @@ from capgame.game.ledger.entries import LiveLedger
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.log_growth import LOG_GROWTH_WINDOW_S, LogGrowthMeter
 from capgame.game.move_tracker import MoveTracker
+from capgame.game.recent_trace import RecentTrace, trace_span_us
 from capgame.game.replica_reports import ReplicaProbe, losses_at, read_live_ledger
 from capgame.game.requests import RequestSender
 from capgame.game.scoring.budgets import Tally, offered_value, parse_amounts
@@ -103,6 +104,7 @@ class Service:
         self.lifted_fences: tuple[str, ...] = ()  # the nodes that the player left fenced, once the shift has ended
         self.skipped_final_reads = False  # if so, the trace differs from that of a full run
         self.recent_messages: deque[MessageInFlight] = deque(maxlen=MAX_TRACKED_MESSAGES)
+        self.recent_trace = RecentTrace(self.cluster, trace_span_us(self.level))
         self.probe_reports: dict[str, str] = {}  # the latest probe report for each machine
         self.reported_links: set[tuple[int, str]] = set()  # node-to-node link measurements that were already reported
         self._live_ledger: tuple[tuple[int, int], LiveLedger] | None = None  # the latest, after its instant

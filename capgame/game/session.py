@@ -49,7 +49,7 @@ from capgame.game.service import Service
 from capgame.game.settling import SettlePhase
 from capgame.game.shared_state import SharedState
 from capgame.i18n import tr
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.paging import PageCall, page_calls
 from capgame.levels.sections.requests import ManualRequest, RequestValue
 from capgame.sim.clients import RequestClients
@@ -82,6 +82,7 @@ class Session:
 
     # Whether `config` and the submitted moves reproduce the run. A subclass with other inputs sets this to False.
     is_replayable: ClassVar[bool] = True
+    has_simulated_nodes: ClassVar[bool] = True  # the messages between real servers can't be traced
 
     def __init__(
         self,
@@ -126,10 +127,25 @@ class Session:
         self.discovery = FaultDiscovery(self.nemesis, self.operator)
         self._unlogged_ends: deque[ActiveFault] = deque()  # faults that ended at this instant and are not logged yet
         self._logged_until = -1  # pages up to this time are in the log
+        self.shows_paths = False  # whether its views have the paths of recent requests
         if watched:
-            for service in self.services:
-                service.watch()
+            self.watch()
         self._start()
+
+    def watch(self) -> None:
+        """Keep the recent messages from now on, for the map's traffic and its paths of requests."""
+        for service in self.services:
+            service.watch()
+        self.shows_paths = self.has_simulated_nodes and has_traffic(self.level)
+        # A fault on one message finds it with a tracer, which must know no more than it does in a headless run.
+        if self.shows_paths and not any(fault.takes_message for fault in self.level.faults):
+            for service in self.services:
+                service.recent_trace.start()
+
+    def stop_tracing(self) -> None:
+        """Stop following requests for the map, which would slow down a run that nobody sees."""
+        for service in self.services:
+            service.recent_trace.stop()
 
     def _create_services(self) -> tuple[Service, ...]:
         """Return a service for each product. The first hosts the others, which share its machines."""
@@ -247,6 +263,7 @@ class Session:
 
     def _begin_settling(self) -> SettlePhase:
         """Stop the clients, and return the settle phase for the caller to run."""
+        self.stop_tracing()
         for service in self.services:
             for clients in service.clients.values():
                 clients.leave()
@@ -280,6 +297,8 @@ class Session:
         scheduled = len(self.level.requests)
         self._schedule(config.level.requests[scheduled:], scheduled)
         for fault in config.level.faults[len(self.level.faults) :]:
+            if fault.takes_message:  # see `watch`
+                self.stop_tracing()
             self.nemesis.add(fault)
         is_longer = config.level.duration_us > self.duration
         if is_longer or config.level.faults != self.level.faults:

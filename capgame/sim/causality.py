@@ -5,11 +5,15 @@ Protocols do not label their messages, so the request is propagated as the conte
 1. A handler works for the request of the message that it handles, however long that was queued or held by a pause.
 2. A task or timer works for the request that started it. A background task works for whichever request woke it.
 3. A reply belongs to the request of its call.
+
+A *light* listener needs only the last few seconds of messages. While there is no other kind, the tracer forgets sooner
+and collects no evidence, which makes it cheap enough to run throughout a shift.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections import defaultdict
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import partial
 from typing import Any, NamedTuple
@@ -24,6 +28,7 @@ from capgame.values.rejection import Rejection
 from capgame.values.units import SECOND_US
 
 MEMORY_US = 30 * SECOND_US  # how long after its arrival a message can still be matched with its handling and its reply
+LIGHT_MEMORY_US = 3 * SECOND_US  # the same, while all listeners are light
 
 
 @dataclass(slots=True, eq=False)
@@ -59,17 +64,22 @@ class Cause(NamedTuple):
     rejected: RejectedMessage | None = None  # if the node is turning the trigger down
 
 
+NO_CAUSE = Cause()
+Listener = Callable[[SentMessage], None]
+HeldMessage = tuple[Any, int, Cause]  # its body, the boot of its source, and its cause
+
+
 class CausalContext:
     """Knows what the running handler or task works for. The products on one timeline share it."""
 
     def __init__(self, timeline: Timeline) -> None:
         self._timeline = timeline
-        self._cause = Cause()
+        self._cause = NO_CAUSE
         self._event = -1  # `_cause` holds only during this event
 
     @property
     def cause(self) -> Cause:
-        return self._cause if self._event == self._timeline.events else Cause()
+        return self._cause if self._event == self._timeline.events else NO_CAUSE
 
     def enter(self, request: SentMessage | None, trigger: SentMessage | None) -> None:
         self._event, self._cause = self._timeline.events, Cause(request, trigger)
@@ -111,31 +121,41 @@ class _Tap:
 class MessageTracer:
     """Passes each of a cluster's messages to `on_message` as it is sent, from now until `stop`. A cluster has one."""
 
-    def __init__(self, cluster: Cluster, on_message: Callable[[SentMessage], None]) -> None:
+    def __init__(self, cluster: Cluster, on_message: Listener, *, is_light: bool = False) -> None:
         assert cluster.observer is None, "the cluster is already being traced"
-        self._cluster, self._timeline, self._listeners = cluster, cluster.timeline, [on_message]
+        self._cluster, self._timeline = cluster, cluster.timeline
+        self._listeners: dict[Listener, bool] = {}  # whether each is light
+        self.collects_evidence = False
+        self._light_since_us = self._timeline.now  # when the last listener that was not light left
         shared = self._timeline.observer
         self._context = shared if isinstance(shared, CausalContext) else CausalContext(self._timeline)
         self._calls: dict[tuple[int, str], SentMessage] = {}  # by call id and target
         # These are searched with `is`, because equal bodies may belong to different requests.
-        self._held: dict[tuple[str, int, str], list[tuple[Any, Cause]]] = {}  # by source, its boot and target
-        self._sent: dict[tuple[type, str, str], list[SentMessage]] = {}  # by the body's type, source and target
-        self._forget_at = self._timeline.now + MEMORY_US
+        self._held: dict[tuple[str, str], list[HeldMessage]] = defaultdict(list)  # by source and target
+        self._sent: dict[tuple[type, str, str], list[SentMessage]] = defaultdict(list)  # by type, source and target
         self._timeline.observer, cluster.observer = self._context, self
+        self.add_listener(on_message, is_light=is_light)
+        self._forget_at = self._timeline.now + self._memory_us
         self.tap_links()
 
-    def add_listener(self, listener: Callable[[SentMessage], None]) -> None:
-        self._listeners = [*self._listeners, listener]
+    @property
+    def _memory_us(self) -> int:
+        return MEMORY_US if self.collects_evidence else LIGHT_MEMORY_US
 
-    def remove_listener(self, listener: Callable[[SentMessage], None]) -> None:
+    def add_listener(self, listener: Listener, *, is_light: bool = False) -> None:
+        self._set_listeners({**self._listeners, listener: is_light})
+
+    def remove_listener(self, listener: Listener) -> None:
         """Tracing stops with the last one."""
-        self._listeners = [other for other in self._listeners if other != listener]
+        self._set_listeners({other: is_light for other, is_light in self._listeners.items() if other != listener})
         if not self._listeners:
             self.stop()
 
-    def _on_message(self, message: SentMessage) -> None:
-        for listener in self._listeners:
-            listener(message)
+    def _set_listeners(self, listeners: dict[Listener, bool]) -> None:
+        if self.collects_evidence:
+            self._light_since_us = self._timeline.now
+        self._listeners = listeners  # a new dict, because a listener may leave while they are being called
+        self.collects_evidence = not all(listeners.values())
 
     def stop(self) -> None:
         self._cluster.observer = None
@@ -152,14 +172,15 @@ class MessageTracer:
     def on_receive(self, node: str, source: str, body: Any, *, is_late: bool) -> None:
         """Mark a traced message as received, and as the cause of what the node does next. Record any rejection."""
         now = self._timeline.now
-        copies = (sent for sent in reversed(self._sent.get((type(body), source, node), ())) if sent.body is body)
-        arrived = (copy for copy in copies if copy.arrives_us <= now)
-        message = next((copy for copy in arrived if not (copy.dropped or copy.is_discarded or copy.is_held)), None)
-        if message is not None:
-            message.is_late = message.is_late or (is_late and not message.received)
-            message.received += (now,)
-            self._context.enter(message.request, message)
-        if rejection := self._cluster.explain_rejection(node, source, body):
+        for message in reversed(self._sent[type(body), source, node]):
+            if message.body is not body or message.arrives_us > now:
+                continue
+            if not (message.dropped or message.is_discarded or message.is_held):
+                message.is_late = message.is_late or (is_late and not message.received)
+                message.received += (now,)
+                self._context.enter(message.request, message)
+                break
+        if self.collects_evidence and (rejection := self._cluster.explain_rejection(node, source, body)):
             rejected = RejectedMessage(now, node, source, body, rejection)
             self._cluster.evidence.rejections.append(rejected)
             self._context.note_rejection(rejected)
@@ -167,25 +188,35 @@ class MessageTracer:
     def on_local_call(self, node: str, body: Any, reply: Any) -> None:
         """Trace a node's call to itself, as a message that arrives at once."""
         now, cause = self._timeline.now, self._context.cause
-        self._on_message(
-            SentMessage(
-                node, node, now, now, False, body, cause.request, cause.trigger, received=(now,), local_reply=reply
-            )
+        message = SentMessage(
+            node, node, now, now, False, body, cause.request, cause.trigger, received=(now,), local_reply=reply
         )
+        for listener in self._listeners:
+            listener(message)
 
     def on_hold(self, source: str, target: str, body: Any) -> None:
-        self._held_between(source, target).append((body, self._context.cause))
+        self._held[source, target].append((body, self._boots(source), self._context.cause))
 
-    def _held_between(self, source: str, target: str) -> list[tuple[Any, Cause]]:
-        machine = self._cluster.machines.get(source)
-        return self._held.setdefault((source, machine.boots if machine else 0, target), [])
+    def _boots(self, name: str) -> int:
+        machine = self._cluster.machines.get(name)
+        return machine.boots if machine else 0
+
+    def _take_held_cause(self, source: str, target: str, body: Any) -> Cause:
+        """Return the cause of a message that may have waited for the disk, and stop holding it."""
+        held, boot = self._held[source, target], self._boots(source)
+        while held and held[0][1] != boot:  # a crash has discarded it
+            del held[0]
+        for index, (waiting, _, cause) in enumerate(held):
+            if waiting is body:
+                del held[index]
+                return cause
+        return self._context.cause
 
     def _on_carry(self, flight: MessageInFlight) -> None:
         """Trace a message that enters a link, with the request, the trigger and the call that led to it."""
         source, target, sent_us, arrives_us, dropped, call_id, body = flight
-        machines, held = self._cluster.machines, self._held_between(source, target)
-        index = next((index for index, (waiting, _) in enumerate(held) if waiting is body), None)
-        cause = self._context.cause if index is None else held.pop(index)[1]
+        machines = self._cluster.machines
+        cause = self._take_held_cause(source, target, body) if self._held[source, target] else self._context.cause
         message = SentMessage(source, target, sent_us, arrives_us, dropped, body, cause.request, cause.trigger)
         if cause.rejected and cause.rejected.source == target and type(body) is not StreamAck:
             message.rejection = cause.rejected.rejection
@@ -197,28 +228,42 @@ class MessageTracer:
         elif call_id < 0:
             message.call = self._calls.get((-call_id, source))  # None if it was made before tracing began
             message.request = message.call and message.call.request
-        self._sent.setdefault((type(body), source, target), []).append(message)
+        self._sent[type(body), source, target].append(message)
         if sent_us >= self._forget_at:
             self._forget_old_messages()
-        self._on_message(message)
+        for listener in self._listeners:
+            listener(message)
 
     def _forget_old_messages(self) -> None:
         """Limit the memory of a long trace. Whatever a paused node has yet to take or to answer stays."""
         now = self._timeline.now
+        oldest_us = now - self._memory_us
         paused = [name for name, machine in self._cluster.machines.items() if machine.paused]
 
         def is_needed(message: SentMessage) -> bool:
-            is_waiting = message.is_held or message.target in paused
-            return is_waiting or max((message.arrives_us, *message.received)) > now - MEMORY_US
+            last_us = message.received[-1] if message.received else message.arrives_us
+            return last_us > oldest_us or message.arrives_us > oldest_us or message.is_held or message.target in paused
 
         self._calls = {key: call for key, call in self._calls.items() if is_needed(call)}
-        self._sent = {key: list(filter(is_needed, messages)) for key, messages in self._sent.items()}
-        self._forget_at = now + MEMORY_US
+        for messages in self._sent.values():
+            messages[:] = filter(is_needed, messages)
+        self._forget_at = now + self._memory_us
+
+    def release(self, messages: Iterable[SentMessage]) -> None:
+        """Unlink messages that a light listener has done with, unless another listener may have kept them.
+
+        Otherwise an endless exchange between two nodes would keep all its messages alive, through their triggers.
+        """
+        if self.collects_evidence:
+            return
+        for message in messages:
+            if message.sent_us > self._light_since_us:
+                message.request = message.trigger = message.call = None
 
 
-def trace_messages(cluster: Cluster, listener: Callable[[SentMessage], None]) -> MessageTracer:
+def trace_messages(cluster: Cluster, listener: Listener, *, is_light: bool = False) -> MessageTracer:
     """Add a listener to the cluster's tracer, which is started if there is none."""
     if isinstance(cluster.observer, MessageTracer):
-        cluster.observer.add_listener(listener)
+        cluster.observer.add_listener(listener, is_light=is_light)
         return cluster.observer
-    return MessageTracer(cluster, listener)
+    return MessageTracer(cluster, listener, is_light=is_light)

@@ -34,6 +34,8 @@ class Leadership:
 class NodeObserver(Protocol):
     """Is told of each message that a node handles, which the links cannot know. It must not affect the run."""
 
+    collects_evidence: bool  # whether strategies should record what explains their answers
+
     def on_receive(self, node: str, source: str, body: Any, *, is_late: bool) -> None:
         """`is_late` means that it replies to a call that has already ended."""
 
@@ -143,6 +145,11 @@ class Cluster:
             )
             for name, region in sites.items()
         }
+
+    @property
+    def collects_evidence(self) -> bool:
+        """Whether somebody will ask for the parts of `evidence` that are kept only on request."""
+        return self.observer is not None and self.observer.collects_evidence
 
     @property
     def address(self) -> str:

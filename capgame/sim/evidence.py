@@ -77,7 +77,7 @@ class Evidence:
     truncated_at: dict[str, int] = field(default_factory=dict)  # by node: when its log last discarded entries
     # (key, dot) -> what the writer had seen, where concurrent versions are kept; replicas keep one context per key
     write_contexts: dict[tuple[str, Dot], VersionVector] = field(default_factory=dict)
-    # Only while messages are traced:
+    # Only while the cluster `collects_evidence`:
     rejections: deque[RejectedMessage] = field(default_factory=lambda: deque(maxlen=MAX_REJECTIONS))
     read_states: dict[int, Any] = field(default_factory=dict)  # by a read's identity: what its answer was chosen from
     failed_reads: dict[int, int] = field(default_factory=dict)  # by an update's identity: the replies its read needed

@@ -228,7 +228,7 @@ class Crdt(GossipStrategy):
     def read(self, source: str, read: Read) -> Reply:
         """Answer a read from the local state. In a traced run, also record a state that may have siblings."""
         keys = self.sequential.keys(read.f, read.key, None)
-        if self.cluster.observer is not None and self.states.may_split:
+        if self.cluster.collects_evidence and self.states.may_split:
             self.cluster.evidence.read_states[read.identity] = self.states.get(read.key)
         value, no = self.sequential.step(read.f, None, *map(self.states.shown, keys))[1]
         return Ok(value, self.name, no)

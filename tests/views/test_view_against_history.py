@@ -91,11 +91,11 @@ def test_a_group_shows_the_median_time_of_its_recent_answers(shift):
     us, eu = shift.views[1].groups
     assert us.answer_us < 10_000
     assert eu.answer_us == pytest.approx(2_000 + 80_000 + 2_000, rel=0.1)  # its own node, the leader, a follower
-    for view in shift.views:
-        answered = [op for op in shift.operations if op.completion == "ok" and view.now - 2 * S < op.ended <= view.now]
-        for group in view.groups:
+    for second in (1, 7, 9):  # no trouble begins or ends, so the figure stays as it was at the whole second
+        answered = [op for op in shift.operations if op.completion == "ok" and second - 2 < op.ended / S <= second]
+        for group in shift.views[second].groups:
             times = sorted(op.ended - op.at for op in answered if op.group == group.name)
-            assert group.answer_us == (times[(len(times) - 1) // 2] if times else None)
+            assert group.answer_us == times[(len(times) - 1) // 2]
 
 
 def test_faults_appear_with_their_warning_and_get_an_end_only_once_they_have_one(shift):
@@ -123,7 +123,7 @@ def test_writes_between_nodes_are_drawn_as_data_and_replies_as_acknowledgements(
     text = CLUSTER.replace("raft: {leader: n1}", "quorum: {}").replace("register", "register, reads: 0%")
     level = load_text(text.replace(", clients: 7/s", ""))
     flights = []
-    hooks = [(0, lambda session: session.service.watch())]
+    hooks = [(0, lambda session: session.watch())]
     hooks += [(at * S, lambda session: flights.extend(build_shift_view(session).flights)) for at in (1, 2, 3)]
     run_until(level, 3 * S, hooks=hooks)
     assert {flight.source for flight in flights if flight.kind == "data"} == {"n3"}  # the only node with customers

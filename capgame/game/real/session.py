@@ -46,6 +46,7 @@ class RealSession(Session):
     """
 
     is_replayable = False
+    has_simulated_nodes = False
 
     def __init__(self, config: RunConfig, backend: Backend, servers: ServerCluster, *, watched: bool = False) -> None:
         self.simulated_config = config

@@ -132,8 +132,7 @@ class FrameRecorder:
     def on_session_start(self, session: Session) -> None:
         """Register a session. A run that was stopped early has two; the second is settled and judged."""
         if not self._sessions:
-            for service in session.services:
-                service.watch()
+            session.watch()
         self._sessions.append(session)
 
     @in_level_words

@@ -55,7 +55,7 @@ class Coordinator(NodeComponent):
             cells = {key: self.store.merge(poll.got.values()) for key, poll in polls.items()}
             for key, poll in polls.items():
                 self.observer.read_answered(read.identity, prior[key], poll, cells[key])
-        if node.cluster.observer is not None and read.key in cells:
+        if node.cluster.collects_evidence and read.key in cells:
             replies = tuple(polls[read.key].got.values()) if polls else ()
             node.cluster.evidence.read_states[read.identity] = cells[read.key], replies
         value, no = spec.step(read.f, None, *[visible_state(cell, spec) for cell in cells.values()])[1]
@@ -90,7 +90,7 @@ class Coordinator(NodeComponent):
             polls = {key: self.polls.get(key) for key in touched}
             if not await self.polls.wait_for_quorums(*polls.values()):
                 del self.begun[write.identity]  # nothing was stored, so a retry is safe
-                if self.node.cluster.observer is not None:
+                if self.node.cluster.collects_evidence:
                     self.node.cluster.evidence.failed_reads[write.identity] = polls[touched[0]].need
                 return Refused(TOO_FEW_REPLICAS)
             seen = {key: self.store.merge(poll.got.values()) for key, poll in polls.items()}

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from capgame.analyses.reruns.rerun import Rerun
 from capgame.game.config import RunConfig
 from capgame.game.past import Moment
+from capgame.game.recent_trace import trace_span_us
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.levels.level import has_traffic
@@ -22,7 +23,6 @@ from capgame.runtime import gc
 from capgame.tui.engine.autopause import AutoPause
 
 REPLAY_SLICE_US = 50_000  # simulated time between deadline checks
-MESSAGE_HISTORY_US = 1_000_000  # messages are recorded for the map only this long before the target; it is slow
 STEP_HISTORY_US = 25_000_000  # in an experiment, whose last step may be this old and still show who refused what
 MAX_PREPARED_SESSIONS = 8  # only the latest points are prepared; earlier ones are short replays anyway
 
@@ -70,14 +70,14 @@ class CatchUpRun:
         return True
 
     def _record_messages_near(self, target: Moment) -> None:
-        """Record messages from now on, if the map may show them at `target`."""
+        """Record messages from now on, if the map may show them at `target`. Recording is slow."""
         is_experiment = not has_traffic(self.session.level)
-        history_us = STEP_HISTORY_US if is_experiment else MESSAGE_HISTORY_US
+        history_us = STEP_HISTORY_US if is_experiment else trace_span_us(self.session.level)
         if self.session.now < target.at - history_us:
             return
-        for service in self.session.services:
-            service.watch()
-            if is_experiment:  # it labels the messages that are in flight
+        self.session.watch()
+        if is_experiment:  # it labels the messages that are in flight
+            for service in self.session.services:
                 service.requests.trace_all()
 
 

@@ -86,6 +86,7 @@ def build_shift_view(
         regions=state.regions,
         nodes=nodes,
         groups=tuple(state.groups.values()),
+        paths=state.paths,
         cuts=state.cuts,
         flights=state.flights,
         links=state.links,

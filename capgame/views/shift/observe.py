@@ -19,6 +19,7 @@ missing from `statuses` if the player can't see it. `state.py` describes the fie
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from capgame.analyses.account.obstacles import LEADER_CHANGE_WINDOW_US, Trouble
 from capgame.analyses.account.true_state import find_absent_holder
@@ -54,6 +55,8 @@ from capgame.views.shift.load import offered_rate
 from capgame.views.shift.losses import describe_broken_contract
 from capgame.views.shift.nodes import node_views
 from capgame.views.shift.pager import pager_lines
+from capgame.views.shift.request_paths import path_views
+from capgame.views.shift.request_samples import sample_requests
 from capgame.views.shift.state import (
     RUNNING_STATES,
     Design,
@@ -63,7 +66,7 @@ from capgame.views.shift.state import (
     Route,
 )
 from capgame.views.shift.timeline import fault_claim, fault_spans, second_views
-from capgame.views.shift.traffic import median_answer_us, observe_traffic
+from capgame.views.shift.traffic import observe_traffic
 from capgame.views.shift.view import FaultSpan, GroupView, NodeView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.regions import capitalize_regions
@@ -75,6 +78,9 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
     now = session.now
     nodes = {node.name: node for node in visibility.visible_nodes(node_views(session))}
     groups = {name: visibility.visible_group(_group_view(session, name)) for name in session.clients}
+    samples = sample_requests(session, groups, shows_wrong=visibility.shows_wrong_answers)
+    for name, sample in samples.items():
+        groups[name] = replace(groups[name], answer_us=sample.answer_us)
     statuses = visibility.visible_statuses()
     broken, missing_data = describe_broken_contract(session, status)
     spans = fault_spans(session, visibility.shows_fault)
@@ -92,6 +98,7 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
         replicas=_replicas(session, nodes, groups, statuses),
         groups=groups,
         routes={name: _route(session, group, nodes, statuses) for name, group in groups.items()},
+        paths=path_views(session, visibility, samples, groups, nodes),
         faults=tuple(_known_faults(session, visibility, spans)),
         sees_every_role=visibility.shows_protocol and not any(node.seen_us_ago for node in nodes.values()),
         sees_wrong_answers=visibility.shows_wrong_answers,
@@ -159,7 +166,6 @@ def _group_view(session: Session, name: str) -> GroupView:
         holding=sum(bool(worker.token) for worker in workers),
         stopped=sum(worker.owner.paused or not worker.owner.alive for worker in workers),
         routable=clients.route is None and _can_cross_cut(session, name, clients.unrouted_nodes),
-        answer_us=median_answer_us(session.service, name),
     )
 
 

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from capgame.views.claims import Claim, Failure, FaultActive, NodeDown, ShiftLost
+from capgame.views.request_path import PathView
 from capgame.views.shift.view import (
     CutView,
     FaultSpan,
@@ -153,6 +154,7 @@ class ObservedState:
     replicas: Mapping[str, Replica]
     groups: Mapping[str, GroupView]
     routes: Mapping[str, Route]
+    paths: Mapping[str, PathView]
     faults: tuple[KnownFault, ...]  # oldest first
     sees_every_role: bool  # False if a node might lead without the player knowing
     sees_wrong_answers: bool

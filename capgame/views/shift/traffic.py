@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import takewhile
-from statistics import median_low
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.checkers.history.operation import OK, Operation
+from capgame.checkers.history.operation import Operation
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.scoring.refusals import IN_TIME, ResponseStatus, response_status
 from capgame.game.service import Service
@@ -30,16 +29,6 @@ def observe_traffic(session: Session, visibility: VisibilityFilter) -> tuple[Tra
     """Return the traffic of every visible group of every product in the last `GROUP_WINDOW_US`."""
     everywhere = (traffic for service in session.services for traffic in _product_traffic(service, visibility))
     return tuple(traffic for traffic in everywhere if not is_group_out_of_sight(session, traffic.group))
-
-
-def median_answer_us(service: Service, group: str) -> int | None:
-    """Return the median time of a group's requests that were answered in the last `GROUP_WINDOW_US`, or None."""
-    since = service.timeline.now - GROUP_WINDOW_US
-    oldest = since - max(service.level.timeout_us.values())
-    recent = takewhile(lambda op: op.at >= oldest, reversed(service.judge.history.operations))
-    answered = (op for op in recent if op.group == group and op.completion is OK and not op.part_of)
-    times = [op.ended - op.at for op in answered if op.ended is not None and op.ended > since]
-    return median_low(times) if times else None
 
 
 def _product_traffic(service: Service, visibility: VisibilityFilter) -> Iterable[Traffic]:

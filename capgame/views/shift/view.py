@@ -23,6 +23,7 @@ from capgame.views.claims import Claim
 from capgame.views.copy_picture import CopyPicture, CustomerView
 from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
+from capgame.views.request_path import PathView
 from capgame.views.requests import RequestsView
 from capgame.views.store_picture import StorePicture
 from capgame.views.timeline.view import FaultPlace, TimelineRow
@@ -476,6 +477,7 @@ class ShiftView:
     stores: Mapping[str, StorePicture] = field(default_factory=dict)  # by node; empty unless they are to be drawn
     timeline_rows: tuple[TimelineRow, ...] = ()  # each region's outcomes; `shift_timeline` adds the faults
     knob_words: tuple[tuple[str, str], ...] = ()  # (name, what it does at its value) for `shown_knobs`
+    paths: Mapping[str, PathView] = field(default_factory=dict)  # by region, for those with recent requests in sight
 
     @property
     def is_experiment(self) -> bool:

@@ -32,6 +32,7 @@ from capgame.sim.nemesis.kinds import FaultKind
 from capgame.sim.nemesis.runner import ActiveFault
 from capgame.sim.node import Node
 from capgame.strategies.strategy import NodeStatus
+from capgame.values.legs import Leg
 from capgame.views.shift.view import DiskState, FlightView, GroupView, NodeState, NodeView, PagerLine, WorkloadPanel
 from capgame.views.shift.workload_state import describe_share, monitored_shares_panel, workload_panel
 
@@ -81,6 +82,12 @@ class VisibilityFilter:
         if flight.source in self.out_of_sight:
             return False
         return not self.fog and not (flight.lost and (flight.source, flight.target) in self._hidden_cut_links)
+
+    def shows_legs(self, legs: Sequence[Leg], *, is_answered: bool) -> bool:
+        """Return whether the player may follow a request. The path of one that failed says as much as its error."""
+        if self.fog or (self.hides_reasons and not is_answered):
+            return False
+        return not any(leg.source in self.out_of_sight for leg in legs)
 
     def visible_nodes(self, nodes: tuple[NodeView, ...]) -> tuple[NodeView, ...]:
         if not self.fog:
