@@ -51,6 +51,10 @@ class Rect(NamedTuple):
         """The first row below the rectangle."""
         return self.y + self.height
 
+    def overlaps(self, other: Rect) -> bool:
+        """Return whether the two have a cell in common."""
+        return self.x < other.right and other.x < self.right and self.y < other.bottom and other.y < self.bottom
+
 
 class Span(NamedTuple):
     """A piece of text in one style. It is a NamedTuple for speed: thousands are created per second."""

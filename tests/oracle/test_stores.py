@@ -9,8 +9,8 @@ import pytest
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.render.glyphs import RenderMode
+from capgame.render.map.chip_layout import chip_inside
 from capgame.render.map.cluster_map import map_layout
-from capgame.render.map.layout import chip_inside
 from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import RenderState
 from capgame.strategies.raft.strategy import RaftInspector

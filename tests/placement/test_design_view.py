@@ -1,5 +1,7 @@
 """The facts on the map on which the player places the machines, and how the map fits."""
 
+import re
+
 import pytest
 
 from capgame.game.config import configure_run
@@ -82,8 +84,8 @@ def test_every_placement_shows_all_its_machines_and_round_trips(name, size):
         draw_design_map(canvas, design_view(level, placement, None, regions, None), DesignCursor("asia", True, "", ""))
         text = canvas.text()
         assert all(node in text for node in level.cluster.nodes), text
-        customers = next(line for line in text.splitlines() if "⌂" in line)
-        assert customers.count("⌂") == customers.count(" ms") == len(level.cluster.topology.groups), text
+        routes = re.findall(r"→ [^→▌]*?\d+ ms|/s \d+ ?ms", text)
+        assert text.count("⌂") == len(routes) == len(level.cluster.topology.groups), text
 
 
 def test_a_draft_keeps_its_total_and_the_limits():

@@ -14,15 +14,15 @@ from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.indicators import allocate_cells
 from capgame.render.map.cluster_map import CachedMap, draw_map, map_layout
-from capgame.render.map.routes import route_corners
-from capgame.render.map.walls import wall_segments
+from capgame.render.map.routes import find_route
+from capgame.render.map.walls import walled_gutters
 from capgame.render.shift.headline import draw_headline
 from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import CommandLineState, RoutePreview, TargetHint
 from capgame.render.timeline.axis import screen_axis
 from capgame.render.timeline.shift import draw_timeline
 from capgame.views.shift.view import CutView, Headline, KeySuggestion, MoveMark, NodeView, RegionView, ShiftView
-from tests.render.shift_views import VIEWS, first_cut, fork, look, one_region, picking, routed, three_regions
+from tests.render.shift_views import VIEWS, distances, first_cut, fork, look, one_region, picking, routed, three_regions
 from tests.support.quotes import QuotableText, quote
 
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
@@ -46,12 +46,12 @@ def many(regions: int, nodes: int) -> ShiftView:
         groups=tuple(replace(view.groups[0], name=name, region=name, asks=asks) for name in names),
         cuts=(CutView("all", "regions", tuple((name,) for name in names), (), 1_000_000),),
         links=tuple((cluster[0].name, node.name) for node in cluster[1:]),
+        region_links=distances(regions, *[20] * (regions * (regions - 1) // 2)),
     )
 
 
 @pytest.mark.parametrize("width", range(100, 141, 4))
 def test_customer_count_and_target_never_touch(width: int) -> None:
-    """A region on the right loses two columns to the route."""
     view = many(3, 2)
     groups = tuple(replace(group, per_second=14, asks="n4 n5") for group in view.groups)
     assert "customersasks" not in draw_shift((width, 36), replace(view, groups=groups), look()).text()
@@ -167,42 +167,43 @@ def test_budgets_ages_and_prices_have_their_labels() -> None:
 def test_cut_of_a_single_node_region_is_drawn_in_the_gutter() -> None:
     view = first_cut()
     where = map_layout(81, 25, view)
-    (wall,) = wall_segments(where, view.cuts[0])
+    (gutter,) = walled_gutters(where, view.cuts[0])
     us, eu = where.regions["us"], where.regions["eu"]
-    assert {x for x, _ in wall} == {where.gutter_x}
-    assert us.right < where.gutter_x < eu.x
-    assert len(wall) == 25
+    assert gutter == (us.right, 0, eu.x - us.right, us.height)
+
+
+def wall_column(view: ShiftView, page: Canvas) -> str:
+    (gutter,) = map_layout(page.width, page.height, view).gutters
+    return "".join(page.char(gutter.x + gutter.width // 2, y) for y in range(gutter.height))
 
 
 def test_route_across_a_cut_makes_a_one_row_gap_in_the_wall() -> None:
     view = routed()
     page = look().canvas(81, 25)
     draw_map(page, view, look())
-    where = map_layout(81, 25, view)
-    column = "".join(page.char(where.gutter_x, y) for y in range(25))
+    column = wall_column(view, page)
     assert column.count("━") == 1
     assert set(column) <= set("╱╲━ ✕CUT1.2s")
+    where = map_layout(81, 25, view)
     chip = where.chips["n1"]
-    assert route_corners(where, "eu", "n1")[-1] == (chip.right, chip.y + chip.height // 2)
+    assert find_route(where, "eu", "n1", ("us", "eu"))[-1] == (chip.right, chip.y + chip.height // 2)
 
 
 @pytest.mark.parametrize(
-    ("sides", "lying", "upright"),
+    ("sides", "walled"),
     [
-        ((("us",), ("eu", "ap")), 0, 2),
-        ((("ap",), ("us", "eu")), 1, 1),
-        ((("us",), ("eu",), ("ap",)), 1, 2),
+        ((("us",), ("eu", "ap")), [0]),
+        ((("ap",), ("us", "eu")), [1]),
+        ((("eu",), ("us", "ap")), [0, 1]),
+        ((("us",), ("eu",), ("ap",)), [0, 1]),
+        ((("us",), ("ap",)), []),
     ],
-    ids=["us apart", "ap apart", "three islands"],
+    ids=["us apart", "ap apart", "the middle apart", "three islands", "a bridge"],
 )
-def test_cuts_of_three_regions_get_the_right_wall_segments(
-    sides: tuple[tuple[str, ...], ...], lying: int, upright: int
-) -> None:
+def test_a_wall_stands_between_neighbours_on_different_sides(sides, walled) -> None:
     view = three_regions()
     where = map_layout(81, 25, view)
-    found = wall_segments(where, view.cuts[0]._replace(sides=sides))
-    assert sum(piece[0][1] == piece[-1][1] for piece in found) == lying
-    assert sum(piece[0][0] == piece[-1][0] for piece in found) == upright
+    assert walled_gutters(where, view.cuts[0]._replace(sides=sides)) == [where.gutters[index] for index in walled]
 
 
 def test_link_cuts_are_marked_on_their_links() -> None:
@@ -218,7 +219,7 @@ def test_wall_height_follows_its_animation_progress() -> None:
         seen = replace(look(), wall_progress={"n3 | n1 n2": share})
         page = seen.canvas(81, 25)
         draw_map(page, replace(first_cut(), flights=()), seen)
-        return sum(page.char(map_layout(81, 25, first_cut()).gutter_x, y) in "╱╲" for y in range(25))
+        return sum(glyph in "╱╲" for glyph in wall_column(first_cut(), page))
 
     assert height(0.0) < height(0.5) < height(1.0)
     assert abs(2 * height(0.5) - height(1.0)) <= 3

@@ -34,12 +34,13 @@ def test_bad_link_mark_does_not_cover_the_cut_label(size):
     seen = calm("unfriend-then-post")
     one, other = (region.nodes for region in seen.regions)
     links = tuple(link for a in one for b in other for link in ((a, b), (b, a)))
-    cut = CutView("us | eu", "regions", (one, other), links, 1_200_000)
+    cut = CutView("us | eu", "regions", (("us",), ("eu",)), links, 1_200_000)
+    noise = CutView("n1 <-> n4", "links", (), ((one[0], other[-1]), (other[-1], one[0])), 1_200_000)
     screen = draw_shift(
-        size, replace(seen, cuts=(cut._replace(links=links[:2]),), noise=(cut._replace(kind="links"),)), RenderState()
+        size, replace(seen, cuts=(cut._replace(links=links[:2]),), noise=(noise,)), RenderState()
     ).text()
     assert f" {tr('screens.wall-cut')} 1.2s " in screen
-    assert "≈≈≈" in screen
+    assert "≈" in screen
 
 
 @SIZES

@@ -180,7 +180,7 @@ async def test_the_map_shows_the_quorum_and_follows_its_setting(tmp_path, size):
     async with briefed(tmp_path, find_level("man-overboard"), size=size) as player:
         await player.choose_strategy("quorum")
         await player.press("right")
-        wording = tr("chooser.quorums-short", w=4, r=3) if size == (80, 24) else tr("chooser.quorums", w=4, r=3, n=5)
+        wording = "W4 R3" if size == (80, 24) else tr("chooser.quorums", w=4, r=3, n=5)
         assert player.text.count(wording) == 5
         await player.choose_strategy("raft")
         assert player.text.count(tr("chooser.needs", count=3, n=5)) == 1  # only the leader gathers one

@@ -40,7 +40,7 @@ SHOWN = {
         failing("unanswered", "EU", quote("trouble.out-of-reach", group="EU", node="n4")),
     ),
     "link: us <-> eu, delay: 5ms": (
-        quote("screens.wall-link"),
+        quote("placement.link-degraded"),
         tag("delay") + quote("faults.link-say", target=tr("faults.between", sides="US and EU")),
     ),
     "link: n2 <-> n4, delay: 5ms": (
@@ -86,13 +86,12 @@ def screen_with(*faults: str) -> QuotableText:
 
 def test_two_faults_on_one_region_boundary_share_a_label():
     assert screen_with("cut: us | eu", "cut: n1 n2 n3 | n4 n5").count(quote("screens.wall-cut")) == 1
-    assert (
-        screen_with("link: us <-> eu, delay: 5ms", "link: us <-> eu, loss: 1%").count(quote("screens.wall-link")) == 1
-    )
+    screen = screen_with("link: us <-> eu, delay: 5ms", "link: us <-> eu, loss: 1%")
+    assert screen.count(quote("placement.link-degraded")) == 1
 
 
 def test_a_link_that_is_cut_is_not_marked_as_slow_too():
-    assert quote("screens.wall-link") not in screen_with("cut: us | eu", "link: us <-> eu, delay: 5ms")
+    assert quote("placement.link-degraded") not in screen_with("cut: us | eu", "link: us <-> eu, delay: 5ms")
 
 
 @pytest.mark.slow
@@ -101,5 +100,5 @@ def test_a_few_bad_links_between_regions_are_marked_individually():
     screen = draw_shift(
         (120, 40), build_shift_view(run_until(lunch, 56_500_000, offer="raft", seed="PEACH")), RenderState()
     ).text()
-    assert screen.count("≈≈≈") == 2
+    assert screen.count(tr("placement.link-degraded")) == 2
     assert tr("screens.wall-link") not in screen

@@ -23,7 +23,8 @@ from capgame.render.map.chip_data import (
     term_spans,
     value_span,
 )
-from capgame.render.map.layout import FRAMED_CHIP_HEIGHT, MapLayout, chip_inside
+from capgame.render.map.chip_layout import FRAMED_CHIP_HEIGHT, chip_inside
+from capgame.render.map.layout import MapLayout
 from capgame.render.map.request_rows import draw_request_rows, request_row_count
 from capgame.render.state import RenderState, TargetHint
 from capgame.render.text import clip_middle, first_that_fits, text_width

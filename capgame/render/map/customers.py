@@ -1,4 +1,4 @@
-"""Client groups at the bottom of each region: their rate, the nodes they use, and their last two seconds' outcomes.
+"""Client groups at the bottom of each region: their rate, their answer time, and their last two seconds' outcomes.
 
 The bar shows ok `█`, late `▓`, refused or unanswered `╱`, stale but nearly free `▒`, and wrong `╳`. Every outcome that
 occurred gets at least one cell, because one wrong answer in a thousand is what the player needs to see.
@@ -13,14 +13,17 @@ from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.indicators import allocate_cells
 from capgame.render.map.layout import MapLayout
+from capgame.render.map.routes import group_routes
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, text_width
-from capgame.views.copy_picture import CustomerView
+from capgame.values.units import format_ms
 from capgame.views.shift.view import GroupView, ShiftView
 
 OutcomeCounts = tuple[int, int, int, int, int, int]
 
 _OUTCOME_TERMS = ("ok", "late", "refused", "unanswered", "old", "wrong")
+_ONE_COUNT_WIDTH = len("100 unanswered")
+_MIN_BAR_WIDTH = 2  # with the gap before it
 
 
 class _Count(NamedTuple):
@@ -29,8 +32,13 @@ class _Count(NamedTuple):
     colour: str
 
 
+class _PlacedText(NamedTuple):
+    x: int
+    y: int
+    span: Span
+
+
 def draw_customers(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
-    with_rate = view.has_forecast or view.shows(ScreenDetail.LOAD)
     for group in view.groups:
         rect = layout.customers.get(group.region)
         if rect is None and group.per_second and group.region in layout.regions:
@@ -38,17 +46,15 @@ def draw_customers(canvas: Canvas, view: ShiftView, state: RenderState, layout: 
         if rect is None or rect.width < 1:
             continue
         canvas.set_click_target(rect, ("group", group.name))
+        story = _customer_story(canvas, view, layout, group)
         if layout.compact:
-            _draw_compact_group(canvas, rect, group, simple=view.is_simple, with_rate=with_rate)
+            _draw_compact_group(canvas, view, layout, group, is_bar_taken=story is not None and story.y > rect.y)
         else:
-            _draw_tall_group(canvas, rect, group, group.region in layout.left_regions, simple=view.is_simple)
-        target = state.targets.get(group.name)
-        if target is not None:
-            canvas.put(
-                rect.x - 1, rect.y, f" {target.key} ", canvas.palette.background, canvas.palette.you, bold=True
-            )  # fmt: skip
-        if view.customer is not None and view.customer.group == group.name:
-            _draw_customer(canvas, rect, view.customer, layout)
+            _draw_tall_group(canvas, rect, group, simple=view.is_simple)
+        if story is not None:
+            canvas.put_spans(story.x, story.y, story.span)
+        if target := state.targets.get(group.name):
+            canvas.put(rect.x - 1, rect.y, f" {target.key} ", canvas.palette.background, canvas.palette.you, bold=True)
 
 
 def draw_outcome_bar(canvas: Canvas, x: int, y: int, width: int, counts: OutcomeCounts) -> None:
@@ -72,15 +78,6 @@ def outcome_counts(group: GroupView) -> OutcomeCounts:
     return group.ok, group.late, group.refused, group.unanswered, group.old, group.wrong - group.old
 
 
-def group_colour(canvas: Canvas, group: GroupView) -> str:
-    """Return the colour of the group's health: over a tenth wrong, over a seventh late or unanswered, or ok."""
-    palette = canvas.palette
-    total = sum(outcome_counts(group)) or 1
-    if (group.wrong - group.old) * 10 > total:
-        return palette.wrong
-    return palette.unanswered if (group.late + group.not_answered) * 7 > total else palette.ok
-
-
 def _draw_group_on_edge(canvas: Canvas, region: Rect, group: GroupView, state: RenderState) -> None:
     """Draw a group on its region's lower edge, where the map has no rows for it: its rate, route and outcomes."""
     palette = canvas.palette
@@ -91,14 +88,18 @@ def _draw_group_on_edge(canvas: Canvas, region: Rect, group: GroupView, state: R
         spans.append(Span(f"→ {group.asks} ", palette.you, bold=True))
     if group.shed:
         spans.append(Span(f"-{group.shed}% ", palette.unanswered, bold=True))
+    time = _answer_time_span(canvas, group)
+    if time.text and spans_width([*spans, time]) + 2 <= region.width:
+        spans += [time, Span(" ")]
     room = region.width - spans_width(spans) - 4
-    spans += [Span(" "), *_count_spans(canvas, group, room, simple=True), Span(" ")]
+    if counts := _count_spans(canvas, group, room, simple=True):
+        spans += [Span(" "), *counts, Span(" ")]
     x, y = region.x + 1, region.bottom - 1
     end = canvas.put_spans(x, y, *spans, bg=palette.area)
     canvas.set_click_target(Rect(x, y, end - x, 1), ("group", group.name))
 
 
-def _draw_tall_group(canvas: Canvas, rect: Rect, group: GroupView, in_left_column: bool, *, simple: bool) -> None:
+def _draw_tall_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple: bool) -> None:
     palette = canvas.palette
     asks = [
         Span(tr("screens.asks") + " ", palette.muted),
@@ -107,16 +108,41 @@ def _draw_tall_group(canvas: Canvas, rect: Rect, group: GroupView, in_left_colum
     if group.cut_off:
         asks = [Span(tr("screens.cut-off-mark"), palette.fault, bold=True)]
     rate = Span(f"⌂ {_rate(group)}/s", palette.text, bold=True)
-    max_width = rect.width - spans_width(asks) - text_width(rate.text) - (2 if in_left_column else 3)
+    max_width = rect.width - spans_width(asks) - text_width(rate.text) - 1
     canvas.put_spans(rect.x, rect.y, rate, _group_label(canvas, group, max_width))
     if max_width >= 0:
-        # In the right column, the route occupies the last cell.
-        canvas.put_right(rect.right - (1 if in_left_column else 3), rect.y, *asks)
+        canvas.put_right(rect.right - 1, rect.y, *asks)
     draw_outcome_bar(canvas, rect.x, rect.y + 1, rect.width, outcome_counts(group))
-    numbers = _count_spans(canvas, group, rect.width, simple=simple)
-    end = canvas.put_spans(rect.x, rect.y + 2, *numbers)
+    time = _answer_time_span(canvas, group)
+    right = canvas.put_right(rect.right - 1, rect.y + 2, time)
+    end = canvas.put_spans(rect.x, rect.y + 2, *_count_spans(canvas, group, right - rect.x - 1, simple=simple))
     if sum(outcome_counts(group)):
-        canvas.put(end, rect.y + 2, first_that_fits(rect.right - end - 1, "  " + tr("screens.in-2s")), palette.muted)
+        canvas.put(end, rect.y + 2, first_that_fits(right - end - 1, "  " + tr("screens.in-2s")), palette.muted)
+
+
+def _answer_time_span(canvas: Canvas, group: GroupView) -> Span:
+    """Return the median time of the group's recent answers, in the colour of most of them; empty if it had none."""
+    if group.answer_us is None:
+        return Span("")
+    is_late = group.late > group.ok + group.wrong
+    return Span(format_ms(group.answer_us), canvas.palette.unanswered if is_late else canvas.palette.text, bold=True)
+
+
+def _route_label(view: ShiftView, layout: MapLayout, group: GroupView) -> str:
+    """Return `→ n3` for customers who don't simply use their region's nodes, unless pipes show which they use.
+
+    Customers who reach none of their nodes are `cut off ✕`.
+    """
+    if group.cut_off:
+        return tr("screens.cut-off-mark")
+    asked = group.asks.split()
+    own = [node for node, region in layout.region_of.items() if region == group.region]
+    if not asked or (sorted(asked) == sorted(own) and not group.routed) or group_routes(view, layout, group):
+        return ""
+    regions = {layout.region_of.get(node) for node in asked}
+    if len(asked) > 1 and len(regions) == 1 and group.region not in regions:
+        return f"→ {layout.region_of[asked[0]].upper()}"
+    return f"→ {group.asks}"
 
 
 def _rate(group: GroupView) -> str:
@@ -156,16 +182,57 @@ def _group_label(canvas: Canvas, group: GroupView, max_width: int) -> Span:
     return Span(first_that_fits(max_width, *candidates), canvas.palette.muted)
 
 
-def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple: bool, with_rate: bool) -> None:
-    """Draw a group of customers in two rows: its name or rate with the counts of outcomes, and then their bar."""
-    label = _group_name(group) if simple else f"{_rate(group)}/s"
-    if simple and with_rate:  # to compare with the forecast, or with the nodes' load
-        label = f"{_rate(group)}/s {label}" if group.routable and group.not_answered else f"{_rate(group)}/s"
-    end = canvas.put(rect.x, rect.y, f"⌂ {label}", bold=not simple)
-    if group.shed:
-        end = canvas.put(end, rect.y, f" -{group.shed}%", canvas.palette.unanswered, bold=True)
-    canvas.put_right(rect.right - 1, rect.y, *_count_spans(canvas, group, rect.right - end - 1, simple=simple))
-    draw_outcome_bar(canvas, rect.x, rect.y + 1, rect.width, outcome_counts(group))
+def _draw_compact_group(
+    canvas: Canvas, view: ShiftView, layout: MapLayout, group: GroupView, *, is_bar_taken: bool
+) -> None:
+    """Draw a group of customers in two rows: its name or rate with its answer time, and then the bar of its outcomes.
+
+    The counts of the outcomes go into the first row or, if some failed and that says more, before the bar.
+    """
+    rect = layout.customers[group.region]
+    free = _draw_group_row(canvas, view, layout, group)
+    beside = _count_spans(canvas, group, free.width, simple=view.is_simple)
+    if rect.height > 1:
+        room = min(rect.width - _MIN_BAR_WIDTH, max(_ONE_COUNT_WIDTH, rect.width * 3 // 5))
+        before_bar = _count_spans(canvas, group, room, simple=view.is_simple)
+        has_failures = group.late + group.not_answered + group.wrong > group.old
+        x = rect.x
+        if has_failures and not is_bar_taken and len(before_bar) > len(beside):
+            x = canvas.put_spans(x, rect.y + 1, *before_bar) + 1
+            beside = []
+        draw_outcome_bar(canvas, x, rect.y + 1, rect.right - x, outcome_counts(group))
+    canvas.put_right(free.right - 1, rect.y, *beside)
+
+
+def _draw_group_row(canvas: Canvas, view: ShiftView, layout: MapLayout, group: GroupView) -> Rect:
+    """Draw `⌂ 15/s → n3` at the left of a group's first row, and its answer time at the right. Return the rest."""
+    rect, area = layout.customers[group.region], layout.chip_areas[group.region]
+    route = _route_label(view, layout, group)
+    if route and area.height > 1 and group.region not in layout.region_of.values():  # an empty region has room above
+        colour = canvas.palette.fault if group.cut_off else canvas.palette.muted
+        canvas.put(rect.x + 2, area.bottom - 1, clip(route, rect.width - 2), colour)
+        route = ""
+    name = _compact_name(view, group)
+    labels = [f"⌂ {name} {route}".rstrip(), f"⌂ {route}" if route and (group.routed or group.cut_off) else f"⌂ {name}"]
+    shed = Span(f" -{group.shed}%" if group.shed else "", canvas.palette.unanswered, bold=True)
+    time = _answer_time_span(canvas, group)
+    if spans_width([labels[-1], shed, " ", time]) > rect.width:
+        time = time._replace(text=time.text.replace(" ", ""))
+    room = rect.width - spans_width([shed, time]) - bool(time.text)
+    label = first_that_fits(room, *labels, f"⌂ {name}", f"⌂{name}", "⌂")
+    left = canvas.put_spans(rect.x, rect.y, Span(label, bold=not view.is_simple), shed) + 1
+    right = canvas.put_right(rect.right - 1, rect.y, time) - 2 * bool(time.text)
+    return Rect(left, rect.y, right - left, 1)
+
+
+def _compact_name(view: ShiftView, group: GroupView) -> str:
+    """Return the group's rate or, on a simple screen that has nothing to compare that with, its name."""
+    rate = f"{_rate(group)}/s"
+    if not view.is_simple:
+        return rate
+    if not (view.has_forecast or view.shows(ScreenDetail.LOAD)):
+        return _group_name(group)
+    return f"{rate} {_group_name(group)}" if group.routable and group.not_answered else rate
 
 
 def _count_spans(canvas: Canvas, group: GroupView, max_width: int, *, simple: bool) -> list[Span]:
@@ -204,11 +271,17 @@ def _join_counts(canvas: Canvas, counts: tuple[_Count, ...], gap: str) -> list[S
     return spans
 
 
-def _draw_customer(canvas: Canvas, rect: Rect, customer: CustomerView, layout: MapLayout) -> None:
-    """Draw the customer above the group or, if a chip is there, over its bar, whose counts remain."""
-    is_taken = any(chip.y < rect.y <= chip.bottom and rect.x <= chip.x < rect.right for chip in layout.chips.values())
-    area = rect._replace(y=rect.y + 1) if is_taken else Rect(rect.x + 1, rect.y - 1, rect.width - 2, 1)
-    if text := first_that_fits(area.width - 3, *customer.texts):
-        colour = canvas.palette.wrong if customer.is_wrong else canvas.palette.unanswered
-        x = canvas.put(area.x, area.y, "▸", colour, canvas.palette.area, bold=True)
-        canvas.put(x, area.y, f" {text} ", colour, canvas.palette.area, bold=True)
+def _customer_story(canvas: Canvas, view: ShiftView, layout: MapLayout, group: GroupView) -> _PlacedText | None:
+    """Return the group's harmed customer, above the group or, if a chip is there, over its bar; None without room."""
+    customer, rect = view.customer, layout.customers[group.region]
+    if customer is None or customer.group != group.name:
+        return None
+    area = Rect(rect.x + 1, rect.y - 1, rect.width - 2, 1)
+    is_empty_region = group.region not in layout.region_of.values()  # it names the customers' nodes in that row
+    if (layout.compact and is_empty_region) or any(map(area.overlaps, layout.chips.values())):
+        area = rect._replace(y=rect.y + 1)
+    text = first_that_fits(area.width - 3, *customer.texts)
+    if not text or area.y >= rect.bottom:
+        return None
+    colour = canvas.palette.wrong if customer.is_wrong else canvas.palette.unanswered
+    return _PlacedText(area.x, area.y, Span(f"▸ {text} ", colour, True, canvas.palette.area))

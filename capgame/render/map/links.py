@@ -1,71 +1,111 @@
-"""Links between replicas, drawn as thin dotted lines, and the messages that travel along them."""
+"""Links between two machines, drawn as thin dotted lines.
+
+The links between regions carry most messages. A machine's own links are drawn only where they matter: in a cluster of
+up to three, in the stepped playground, and when a fault hits one without hitting all between its two regions.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from itertools import pairwise
 from operator import attrgetter
 
-from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.map.layout import MapLayout
-from capgame.render.map.walls import free_cell_on_link, isolated_node, ring_rect
-from capgame.render.state import MessageDot, RenderState
-from capgame.render.text import text_width
-from capgame.values.units import format_ms
+from capgame.render.canvas import Canvas, Rect
+from capgame.render.map.layout import FEW_MACHINES, MapLayout
+from capgame.render.map.walls import isolated_node, ring_rect
+from capgame.render.state import RenderState
+from capgame.views.region_links import RegionLink
 from capgame.views.shift.view import CutView, ShiftView
 
-_MESSAGE_GLYPHS = {"data": "●", "ack": "•", "vote": "◆", "hint": "■"}
+NodePair = tuple[str, str]
+# The part of a cut link that is not drawn, as (from, to) fractions of its length. Lost messages stop where it begins.
+LinkGap = tuple[float, float]
+
+_DEFAULT_GAP: LinkGap = (0.36, 0.64)
+_WALL_MARGIN_DOTS = 6
+_RING_SEARCH_STEPS = 48  # samples along a link when finding where it enters a ring
 
 
-def link_gaps(layout: MapLayout, cuts: Iterable[CutView]) -> dict[tuple[str, str], LinkGap]:
-    """Return the gap in each directed link that a wall currently blocks. Cuts of single links get marks instead."""
+def links_machines(view: ShiftView) -> bool:
+    """Return whether the map draws the links between machines even when no fault hits them."""
+    return len(view.nodes) <= FEW_MACHINES or view.is_experiment
+
+
+def machine_links(view: ShiftView, layout: MapLayout, region_links: Sequence[RegionLink]) -> list[NodePair]:
+    """Return the links to draw, each with its ends in order."""
+    usual = []
+    if links_machines(view):
+        usual = [link for link in view.links if is_direct(layout, *link, is_stepped=view.is_experiment)]
+    faults = (fault for fault in (*view.cuts, *view.noise) if fault.kind in ("links", "one-way"))
+    hit = [link for fault in faults for link in links_hit_alone(layout, fault, region_links)]
+    return list(dict.fromkeys((min(link), max(link)) for link in (*usual, *hit)))
+
+
+def is_direct(layout: MapLayout, a: str, b: str, *, is_stepped: bool) -> bool:
+    """Return whether a straight line between two chips can be followed.
+
+    It would pass behind a region in between. Of three or more regions, the gutters are too narrow to watch
+    messages in, unless the clock goes step by step.
+    """
+    if a not in layout.chips or b not in layout.chips:
+        return False
+    apart = abs(layout.index(layout.region_of[a]) - layout.index(layout.region_of[b]))
+    return apart == 0 or (apart == 1 and (is_stepped or len(layout.regions) == 2))
+
+
+def links_hit_alone(layout: MapLayout, fault: CutView, region_links: Sequence[RegionLink]) -> list[NodePair]:
+    """Return the directed links of a fault, without those that a link between regions shows as hit by it."""
+    shown = {link.ends for link in region_links if link.fault == fault.text}
+    drawn = (link for link in fault.links if link[0] in layout.chips and link[1] in layout.chips)
+    return [link for link in drawn if region_ends(layout, *link) not in shown]
+
+
+def region_ends(layout: MapLayout, a: str, b: str) -> tuple[int, int]:
+    """Return the indexes of two nodes' regions, in order."""
+    first, second = sorted(layout.index(layout.region_of[node]) for node in (a, b))
+    return first, second
+
+
+def link_gaps(layout: MapLayout, cuts: Iterable[CutView], links: Sequence[NodePair]) -> dict[NodePair, LinkGap]:
+    """Return the gap in each direction of these links that a wall blocks. Cuts of single links get marks instead."""
     return {
         link: link_gap(layout, *link, isolated_node(layout, cut) if cut.kind == "ring" else None)
         for cut in cuts
         if not cut.open and cut.kind in {"regions", "ring"}
         for link in cut.links
-        if link[0] in layout.chips and link[1] in layout.chips
+        if link in links or link[::-1] in links
     }
 
 
-def draw_links(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
-    """Draw every replica link. A cut link is dashed and stops before the wall; a crashed node has no links."""
+def draw_links(
+    canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout, links: Sequence[NodePair]
+) -> None:
+    """Draw the links. A cut link is dashed and stops before the wall; a crashed node has no links."""
     palette = canvas.palette
     down = {node.name for node in view.nodes if node.state == "down"}
-    gaps = link_gaps(layout, view.cuts)
+    gaps = link_gaps(layout, view.cuts, links)
     busy = {(flight.source, flight.target) for flight in view.flights} if state.reduced_motion else set()
-    for a, b in view.links:
-        if a in down or b in down or a not in layout.chips or b not in layout.chips:
+    for a, b in links:
+        if a in down or b in down:
             continue
         ends = layout.centre(a), layout.centre(b)
-        if (a, b) in gaps or (b, a) in gaps:
-            gap = gaps[a, b] if (a, b) in gaps else gaps[b, a]
-            canvas.line(*(ends if (a, b) in gaps else ends[::-1]), palette.dim, 0, gap=gap, dash=(1, 2))
+        if (a, b) in gaps:
+            canvas.line(*ends, palette.dim, 0, gap=gaps[a, b], dash=(1, 2))
+        elif (b, a) in gaps:
+            canvas.line(*ends[::-1], palette.dim, 0, gap=gaps[b, a], dash=(1, 2))
         elif (a, b) in busy or (b, a) in busy:
             canvas.line(*ends, palette.data, 2)
         else:
             canvas.line(*ends, palette.link, 1)
 
 
-def draw_round_trips(canvas: Canvas, view: ShiftView, layout: MapLayout) -> None:
-    for a, b, time_us in view.round_trips:
-        if position := _label_position(layout, a, b):
-            text = f" {format_ms(time_us)} "
-            canvas.put(position[0] - text_width(text) // 2, position[1], text, canvas.palette.data)
-
-
-@lru_cache(64)
-def _label_position(layout: MapLayout, a: str, b: str) -> tuple[int, int] | None:
-    is_drawn = a in layout.chips and b in layout.chips
-    return free_cell_on_link(layout, a, b, list(layout.regions.values())) if is_drawn else None
-
-
-def draw_chain_arrows(canvas: Canvas, view: ShiftView, layout: MapLayout) -> None:
-    """Draw an arrowhead where each link of a chain enters the next member, from the head to the tail."""
-    chain = sorted((node for node in view.nodes if node.place and node.name in layout.chips), key=attrgetter("place"))
+def draw_chain_arrows(canvas: Canvas, view: ShiftView, layout: MapLayout, links: Sequence[NodePair]) -> None:
+    """Draw an arrowhead where each of these links that belongs to a chain enters the member nearer to the tail."""
+    chain = sorted((node for node in view.nodes if node.place), key=attrgetter("place"))
     for node, successor in pairwise(chain):
-        if successor.place != node.place + 1 or "down" in (node.state, successor.state):
+        is_drawn = (node.name, successor.name) in links or (successor.name, node.name) in links
+        if not is_drawn or successor.place != node.place + 1 or "down" in (node.state, successor.state):
             continue
         (x0, y0), (x1, y1) = layout.centre(successor.name), layout.centre(node.name)
         steps = max(abs(x1 - x0), abs(y1 - y0))
@@ -82,75 +122,21 @@ def _arrow_into(chip: Rect, x: int, y: int) -> str:
     return next((arrow for arrow, is_on_side in sides.items() if is_on_side), "")
 
 
-def exact_dots(view: ShiftView) -> tuple[MessageDot, ...]:
-    """Return every message in flight at its true position, without animation."""
-    return tuple(
-        MessageDot(
-            flight.source,
-            flight.target,
-            flight.kind,
-            (view.now - flight.sent) / (flight.arrives - flight.sent),
-            flight.lost,
-        )
-        for flight in view.flights
-        if flight.sent <= view.now < flight.arrives
-    )
-
-
-def message_glyphs(
-    canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout
-) -> Iterable[tuple[int, int, Span]]:
-    """Yield (x, y, glyph) for each message in flight. A lost message stops at the wall as a `✕`."""
-    if state.reduced_motion:
-        return
-    palette = canvas.palette
-    colours = {"ack": palette.muted, "vote": palette.text}
-    gaps = link_gaps(layout, view.cuts)
-    down = {node.name for node in view.nodes if node.state == "down"}
-    linked = layout.chips.keys() - down
-    for dot in exact_dots(view) if state.dots is None else state.dots:
-        if dot.source not in linked or dot.target not in linked:
-            continue  # a crashed node has no links to draw the message on
-        gap_start = gaps.get((dot.source, dot.target), (0.5, 0.5))[0]
-        stopped = dot.lost and dot.progress >= gap_start
-        x0, y0 = layout.centre(dot.source)
-        x1, y1 = layout.centre(dot.target)
-        progress = gap_start if stopped else dot.progress
-        x, y = int(x0 + (x1 - x0) * progress) // 2, int(y0 + (y1 - y0) * progress) // 4
-        colour = palette.fault if stopped else colours.get(dot.kind, palette.data)
-        yield x, y, Span("✕" if stopped else _MESSAGE_GLYPHS.get(dot.kind, "●"), colour, bold=True)
-
-
-# The part of a cut link that is not drawn, as (from, to) fractions of its length. Lost messages stop where it begins.
-LinkGap = tuple[float, float]
-
-_DEFAULT_GAP: LinkGap = (0.36, 0.64)
-_RING_SEARCH_STEPS = 48  # samples along a link when finding where it enters a ring
-
-
 @lru_cache(512)
 def link_gap(layout: MapLayout, a: str, b: str, isolated: str | None) -> LinkGap:
     """Return the gap in the cut link from `a` to `b`. `isolated` is the node inside a ring-shaped wall, if any."""
     if isolated in (a, b):
         enters = _ring_entry_fraction(layout, a if isolated == b else b, isolated)
         return (enters, 1.0) if isolated == b else (0.0, 1.0 - enters)
-    region_a = layout.regions[layout.region_of[a]]
-    region_b = layout.regions[layout.region_of[b]]
-    x0, y0 = layout.centre(a)
-    x1, y1 = layout.centre(b)
-    if region_a == region_b:
+    first, second = region_ends(layout, a, b)
+    if first == second:
         return _DEFAULT_GAP
-    if region_a.x == region_b.x:
-        return _gap_around_wall(4 * min(region_a.bottom, region_b.bottom) + 2, y0, y1, 5)
-    return _gap_around_wall(2 * layout.gutter_x + 1, x0, x1, 6)
-
-
-def _gap_around_wall(wall: int, start: int, end: int, margin: int) -> LinkGap:
-    """Return the gap that keeps `margin` dots clear on each side of `wall`. All are dot coordinates on one axis."""
-    if start == end:
-        return _DEFAULT_GAP
-    fractions = sorted(((wall - margin - start) / (end - start), (wall + margin - start) / (end - start)))
-    return max(0.0, min(1.0, fractions[0])), max(0.0, min(1.0, fractions[1]))
+    gutter = layout.gutters[first]
+    wall = 2 * (gutter.x + gutter.width // 2) + 1
+    start, end = layout.centre(a)[0], layout.centre(b)[0]
+    edges = (wall - _WALL_MARGIN_DOTS, wall + _WALL_MARGIN_DOTS)
+    low, high = sorted(max(0.0, min(1.0, (edge - start) / (end - start))) for edge in edges)
+    return low, high
 
 
 def _ring_entry_fraction(layout: MapLayout, outer: str, isolated: str) -> float:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
+from itertools import pairwise
 
 from capgame.render.canvas import Canvas, ClickTarget, Rect, Span
 from capgame.render.map.layout import MapLayout
+from capgame.render.map.links import is_direct
 from capgame.render.text import clip, text_width
 from capgame.views.requests import LabelledMessage
 
@@ -55,11 +57,22 @@ def _open_cells(layout: MapLayout, source: str, target: str) -> list[tuple[int, 
         return _open_cells(layout, target, source)[::-1]
     if target not in layout.chips:
         return _cells_to_client(layout, layout.chips[source])
-    (x0, y0), (x1, y1), chips = layout.centre(source), layout.centre(target), layout.chips
-    steps = max(1, abs(x1 - x0), abs(y1 - y0))
-    line = dict.fromkeys(((x0 + (x1 - x0) * n // steps) // 2, (y0 + (y1 - y0) * n // steps) // 4) for n in range(steps))
+    chips = layout.chips
+    corners = [layout.centre(source), layout.centre(target)]
+    if not is_direct(layout, source, target, is_stepped=True):  # it goes down to the lowest link, and along that
+        row = 4 * layout.links.bottom - 2
+        corners[1:1] = [(x, row) for x, _ in corners]
+    line = dict.fromkeys(cell for start, end in pairwise(corners) for cell in _cells_between(start, end))
     cells = [(x, y) for x, y in line if not _overlaps(Rect(x, y, 1, 1), chips.values())]
     return cells or [(chips[name].right, chips[name].y) for name in (source, target)]
+
+
+def _cells_between(start: tuple[int, int], end: tuple[int, int]) -> Iterator[tuple[int, int]]:
+    """Yield the cells of a line between two braille dots, each as often as it has dots on the line."""
+    (x0, y0), (x1, y1) = start, end
+    steps = max(1, abs(x1 - x0), abs(y1 - y0))
+    for step in range(steps):
+        yield (x0 + (x1 - x0) * step // steps) // 2, (y0 + (y1 - y0) * step // steps) // 4
 
 
 def _cells_to_client(layout: MapLayout, chip: Rect) -> list[tuple[int, int]]:
@@ -92,4 +105,4 @@ def _is_free(place: Rect, canvas: Canvas, taken: Iterable[Rect]) -> bool:
 
 
 def _overlaps(row: Rect, others: Iterable[Rect]) -> bool:
-    return any(other.y <= row.y < other.bottom and row.x < other.right and other.x < row.right for other in others)
+    return any(map(row.overlaps, others))

@@ -3,8 +3,9 @@
 Routes look different from replica links because they fail differently: a partition between replicas stops links at the
 wall, while the clients' route can still pass through it. The first level relies on this picture.
 
-Within its own region a route runs up the outer side to the chip. From another region it goes to the facing edge, along
-that edge, and then in.
+Within its own region a route runs up the outer side to the chip, or enters it from below. From another region it goes
+to the facing edge, along that edge, and then in. A larger cluster's map has only the routes that the player has set. No
+route passes behind a chip or other customers. Customers whose routes are not drawn name their nodes instead.
 """
 
 from __future__ import annotations
@@ -13,14 +14,15 @@ from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from itertools import pairwise
 
-from capgame.render.canvas import Canvas
-from capgame.render.map.customers import group_colour
+from capgame.render.canvas import Canvas, Rect
 from capgame.render.map.layout import MapLayout
+from capgame.render.map.links import links_machines
 from capgame.render.state import RenderState
-from capgame.render.text import text_width
-from capgame.views.shift.view import ShiftView
+from capgame.render.text import clip, pad, text_width
+from capgame.views.shift.view import GroupView, ShiftView
 
 _Cell = tuple[int, int]
+Route = tuple[_Cell, ...]  # its corners, from the customers to the chip
 # Pipe glyphs, keyed by the sides that they connect, in the order north, east, south, west.
 _HEAVY_PIPES = dict(
     zip(("ns", "ew", "es", "sw", "ne", "nw", "nes", "nsw", "esw", "new", "nesw"), "┃━┏┓┗┛┣┫┳┻╋", strict=True)
@@ -33,79 +35,106 @@ _SIDE_BY_STEP = {(0, -1): "n", (1, 0): "e", (0, 1): "s", (-1, 0): "w"}
 def draw_routes(canvas: Canvas, view: ShiftView, layout: MapLayout) -> None:
     """Draw each group's routes to the nodes that it uses, in the colour of the group's health."""
     for group in view.groups:
-        if group.region in layout.customers:
-            nodes = [node for node in group.asks.split() if node in layout.chips]
-            if group.cut_off and not group.routed:  # a pipe through the wall would say that its customers can cross
-                nodes = [node for node in nodes if layout.region_of[node] == group.region]
-            routes = [route_corners(layout, group.region, node) for node in nodes]
-            _draw_pipes(canvas, layout, routes, group_colour(canvas, group), _HEAVY_PIPES)
+        _draw_pipes(canvas, layout, group_routes(view, layout, group), _health_colour(canvas, group), _HEAVY_PIPES)
 
 
-def draw_route_preview(canvas: Canvas, state: RenderState, layout: MapLayout, region: str) -> None:
+def group_routes(view: ShiftView, layout: MapLayout, group: GroupView) -> list[Route]:
+    """Return a route to each node that a group uses; none if some can't be drawn."""
+    if group.region not in layout.customers or not (group.routed or links_machines(view)):
+        return []
+    nodes = [node for node in group.asks.split() if node in layout.chips]
+    if group.cut_off and not group.routed:  # a pipe through the wall would say that its customers can cross
+        nodes = [node for node in nodes if layout.region_of[node] == group.region]
+    routes = [find_route(layout, group.region, node, _regions_with_customers(view)) for node in nodes]
+    return [route for route in routes if route] if all(routes) else []
+
+
+def draw_route_preview(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
     """Draw the route that the pending move would create as a thin line, labelled with its latency."""
     preview = state.route_preview
-    if preview is None or region not in layout.customers or preview.node not in layout.chips:
+    if preview is None or preview.node not in layout.chips:
+        return
+    region = next((group.region for group in view.groups if group.name == preview.group), preview.group)
+    if region not in layout.customers:
         return
     palette = canvas.palette
-    points = route_corners(layout, region, preview.node)
-    _draw_pipes(canvas, layout, [points], palette.you, _LIGHT_PIPES)
-    if preview.label:
-        (x0, y0), (x1, y1) = max(pairwise(points), key=lambda leg: abs(leg[0][0] - leg[1][0]))
-        label = f" {preview.label} "
-        if text_width(label) >= abs(x1 - x0):
-            return  # the chip shows the cost too, and the label would cover its key
-        canvas.put(
-            (x0 + x1 - text_width(label)) // 2 + 1, (y0 + y1) // 2, label, palette.background, palette.you, bold=True
-        )
+    route = find_route(layout, region, preview.node, _regions_with_customers(view))
+    if not route:
+        row = layout.customers[region]
+        text = clip(f" ⌂ → {preview.node} {preview.label}", row.width)
+        canvas.put(row.x, row.y, pad(text, row.width), palette.background, palette.you, bold=True)
+        return
+    _draw_pipes(canvas, layout, [route], palette.you, _LIGHT_PIPES)
+    (x0, y0), (x1, y1) = max(pairwise(route), key=lambda leg: abs(leg[0][0] - leg[1][0]))
+    label = f" {preview.label} "
+    if preview.label and text_width(label) < abs(x1 - x0):  # the chip shows the cost too
+        x = (x0 + x1 - text_width(label)) // 2 + 1
+        canvas.put(x, (y0 + y1) // 2, label, palette.background, palette.you, bold=True)
 
 
-def route_corners(layout: MapLayout, region: str, node: str) -> list[_Cell]:
-    """Return the corners of the route from a region's clients to a node. It ends beside the node's chip."""
-    chip = layout.chips[node]
-    node_region = layout.region_of[node]
-    clients = layout.customers[region]
-    source = layout.regions[region]
-    target = layout.regions[node_region]
-    row = chip.y + (chip.height // 2 if chip.height >= 4 else 0)
-    if region == node_region:
-        column = chip.x + chip.width // 2
-        side_is_blocked, below_is_blocked = _blocked_approaches(layout, node, row, column)
-        if node in layout.routed_from_below or (side_is_blocked and not below_is_blocked):
-            # If the chip touches the clients' rows, the arrow goes inside their text.
-            return [(column, max(clients.y - 1, chip.bottom)), (column, chip.bottom)]
-        if (region in layout.left_regions) != side_is_blocked:
-            return [(clients.x, clients.y - 1), (clients.x, row), (chip.x - 1, row)]
-        return [(clients.right - 1, clients.y - 1), (clients.right - 1, row), (chip.right, row)]
-    starts_right = region in layout.left_regions  # the gutter is to the right of the clients
-    ends_right = node_region in layout.left_regions  # the gutter is to the right of the chip
-    start = (clients.right + 1 if starts_right else clients.x - 2, clients.y)
-    edge = target.right - 1 if ends_right else target.x
-    if target.x == source.x:
-        edge = source.right - 1 if starts_right else source.x
-    return [start, (edge, clients.y), (edge, row), (chip.right if ends_right else chip.x - 1, row)]
+@lru_cache(512)
+def find_route(layout: MapLayout, region: str, node: str, with_customers: tuple[str, ...]) -> Route:
+    """Return the corners of the route from a region's customers to the side of a chip; none if every way is blocked."""
+    others = [layout.customers[name] for name in with_customers if name != region]
+    obstacles = [*layout.chips.values(), *others]
+    is_local = layout.region_of[node] == region
+    for route in _local_routes(layout, region, node) if is_local else [_remote_route(layout, region, node)]:
+        cells = [Rect(x, y, 1, 1) for x, y in _cells_along(route)]
+        if not any(cell.overlaps(obstacle) for cell in cells for obstacle in obstacles):
+            return route
+    return ()
 
 
-def _blocked_approaches(layout: MapLayout, node: str, row: int, column: int) -> tuple[bool, bool]:
-    """Return whether a route from the outer side, and one from below, would seem to come out of another chip."""
-    node_region = layout.region_of[node]
-    chip = layout.chips[node]
-    others = [other for name, other in layout.chips.items() if name != node and layout.region_of[name] == node_region]
-    beside = [other for other in others if other.y <= row < other.bottom]
-    blocked = any(other.x < chip.x if node_region in layout.left_regions else other.x > chip.x for other in beside)
-    return blocked, any(other.x <= column < other.right and other.y > chip.y for other in others)
+def _health_colour(canvas: Canvas, group: GroupView) -> str:
+    """Return the colour of the group's health: over a tenth wrong, over a seventh late or unanswered, or ok."""
+    palette = canvas.palette
+    failed = group.late + group.not_answered
+    total = group.ok + failed + group.wrong
+    if (group.wrong - group.old) * 10 > total:
+        return palette.wrong
+    return palette.unanswered if failed * 7 > total else palette.ok
 
 
-def _draw_pipes(canvas: Canvas, layout: MapLayout, routes: list[list[_Cell]], fg: str, glyphs: dict[str, str]) -> None:
+def _regions_with_customers(view: ShiftView) -> tuple[str, ...]:
+    return tuple(group.region for group in view.groups)
+
+
+def _entry_row(chip: Rect) -> int:
+    return chip.y + (chip.height // 2 if chip.height >= 4 else 0)
+
+
+def _local_routes(layout: MapLayout, region: str, node: str) -> list[Route]:
+    """Return the ways that the chip leaves room for: up the outer side, from below, and up the inner side."""
+    chip, clients = layout.chips[node], layout.customers[region]
+    row, start = _entry_row(chip), clients.y - 1
+    column = chip.x + chip.width // 2
+    left = [((clients.x, start), (clients.x, row), (chip.x - 1, row))] if chip.x - 1 > clients.x else []
+    edge = clients.right - 1
+    right = [((edge, start), (edge, row), (chip.right, row))] if chip.right < edge else []
+    below = [((column, start), (column, chip.bottom))] if chip.bottom <= start else []
+    return [*left, *below, *right] if layout.is_on_left(region) else [*right, *below, *left]
+
+
+def _remote_route(layout: MapLayout, region: str, node: str) -> Route:
+    chip, clients = layout.chips[node], layout.customers[region]
+    source, target = layout.regions[region], layout.regions[layout.region_of[node]]
+    row = _entry_row(chip)
+    if source.x < target.x:
+        edge = min(target.x, chip.x - 2)
+        return (source.right - 1, clients.y), (edge, clients.y), (edge, row), (chip.x - 1, row)
+    edge = max(target.right - 1, chip.right + 1)
+    return (source.x, clients.y), (edge, clients.y), (edge, row), (chip.right, row)
+
+
+def _draw_pipes(canvas: Canvas, layout: MapLayout, routes: Sequence[Route], fg: str, glyphs: dict[str, str]) -> None:
     """Draw all routes of one group. Shared stretches are merged into one branching pipe."""
-    for x, y, shape, is_end, in_gutter in _pipe_cells(layout, tuple(map(tuple, routes))):
+    for x, y, shape, is_end, in_gutter in _pipe_cells(layout, tuple(routes)):
         glyph = _ARROW_BY_SIDE.get(shape, "▸") if is_end else glyphs.get(shape) or glyphs[_straight_shape(shape)]
         canvas.put(x, y, glyph, fg, canvas.background if in_gutter else None, bold=True)
 
 
 @lru_cache(256)
-def _pipe_cells(
-    layout: MapLayout, routes: tuple[tuple[_Cell, ...], ...]
-) -> tuple[tuple[int, int, str, bool, bool], ...]:
+def _pipe_cells(layout: MapLayout, routes: tuple[Route, ...]) -> tuple[tuple[int, int, str, bool, bool], ...]:
     """Return (x, y, open sides, is an end, is in the gutter) for each cell of the routes.
 
     In the gutter a route cuts a hole through any wall. Cached, because routes rarely change.

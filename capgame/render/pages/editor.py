@@ -22,7 +22,7 @@ from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.charts.availability import draw_availability_bar
 from capgame.render.footer import draw_key_hints
 from capgame.render.map.cluster_map import draw_map
-from capgame.render.map.layout import min_map_height
+from capgame.render.map.layout import cluster_shape, min_map_height
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width, wrap
 from capgame.render.timeline.axis import screen_axis, set_time_targets
@@ -57,9 +57,7 @@ def draw_editor_panel(size: tuple[int, int], view: EditorPanelView, state: Rende
     forecast = forecast_view(view.level, view.at)  # what the player knows at the cursor's time
     forecast_rows = forecast_height(forecast)
     free_rows = canvas.height - y - script_rows - forecast_rows - _UNATTENDED_RUN_HEIGHT - len(lint) - 1
-    min_map_rows = max(
-        MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.level.cluster.regions))
-    )
+    min_map_rows = max(MIN_MAP_HEIGHT, min_map_height(width, cluster_shape(view.level.cluster)))
     if free_rows < min_map_rows and view.lint.stale:
         lint = []  # stale findings give way to the map
     if free_rows >= min_map_rows or not lint:

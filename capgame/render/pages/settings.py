@@ -11,6 +11,7 @@ from capgame.render.map.cluster_map import draw_map
 from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.render.state import RenderState
 from capgame.render.text import pad
+from capgame.views.region_links import RegionLink
 from capgame.views.shift.view import (
     AttentionView,
     BudgetUsage,
@@ -76,12 +77,13 @@ SAMPLE_VIEW = ShiftView(
         GroupView("us", "us", 20, "n1", False, ok=30, late=6, wrong=4),
         GroupView("eu", "eu", 10, "n3", False, ok=4, refused=16),
     ),
-    cuts=(CutView("n3 | n1 n2", "regions", (("n3",), ("n1", "n2")), _SAMPLE_CUT_LINKS, 3_400_000),),
+    cuts=(CutView("n3 | n1 n2", "regions", (("eu",), ("us",)), _SAMPLE_CUT_LINKS, 3_400_000),),
     flights=(
         FlightView("n1", "n2", "data", _SAMPLE_NOW_US - 40_000, _SAMPLE_NOW_US + 40_000),
         FlightView("n1", "n3", "data", _SAMPLE_NOW_US - 40_000, _SAMPLE_NOW_US + 40_000, lost=True),
     ),
     links=_SAMPLE_LINKS, headline=Headline("", "calm", ""), log=(), seconds=(), faults=(), moves=(), verbs=(), knobs=(),
+    region_links=(RegionLink((0, 1), 80_000),),
 )  # fmt: skip
 
 

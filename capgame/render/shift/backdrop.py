@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from capgame.render.canvas import Canvas, Rect
-from capgame.render.map.cluster_map import draw_map
+from capgame.render.map.cluster_map import draw_map, map_shape
 from capgame.render.map.layout import min_map_height
 from capgame.render.replicas.table import draw_replica_table
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS
@@ -36,7 +36,7 @@ def panel_area(size: tuple[int, int], view: ShiftView, state: RenderState, width
         layout = shift_layout(columns, rows, view, state)
         top = layout.map.y if rows >= TALL_ROWS else 1
         return Rect(columns - width, top, width, (layout.table or layout.map).bottom - top)
-    map_rows = max(MAP_ROWS_MIN, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
+    map_rows = max(MAP_ROWS_MIN, min_map_height(columns, map_shape(view)))
     free_rows = rows - 2 - map_rows - (TIMELINE_ROWS if timeline else 0)
     height = max(PANEL_ROWS_MIN, min(PANEL_ROWS_MAX, free_rows))
     return Rect(0, rows - 1 - height, columns, height)

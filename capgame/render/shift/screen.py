@@ -74,7 +74,9 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     """Divide the screen among its parts. The map gets the rows between the headline and the controls."""
     tall = height >= TALL_ROWS
     controls = _control_rows(width, view, state, tall=tall)
-    min_map_rows = least_map_rows(view)
+    has_side = has_side_panel(width, view)
+    map_width = width - SIDE_WIDTH if has_side else width
+    min_map_rows = least_map_rows(view, map_width)
     map_top = _usual_map_top(view, height - controls.total - min_map_rows, tall=tall)
     top_rows, headline_rows = _share_top_rows(map_top, width, view, state)
 
@@ -93,9 +95,7 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         controls = replace(controls, timeline=controls.timeline - from_timeline)
 
     free_rows = max(0, height - controls.total - map_top)
-    rows = share_rows(view, free_rows, controls.timeline, keeps_timeline=state.plan is not None)
-    has_side = has_side_panel(width, view)
-    map_width = width - SIDE_WIDTH if has_side else width
+    rows = share_rows(view, map_width, free_rows, controls.timeline, keeps_timeline=state.plan is not None)
     area = Rect(0, map_top, map_width, rows.map)
     table, timeline, moves, command = _stack_parts(
         area.bottom, width, (rows.table, rows.timeline, controls.moves, controls.command)
@@ -262,7 +262,7 @@ def _drawer_rect(area: Rect, view: ShiftView, state: RenderState) -> Rect:
     """Return the drawer's rectangle: away from the cut-off regions if they share a half, else from the focused node."""
     width = min(DRAWER_WIDTH, area.width)
     layout = map_layout(area.width, area.height, view)
-    cut_off_halves = {region.name in layout.left_regions for region in view.regions if region.cut_off}
+    cut_off_halves = {layout.is_on_left(region.name) for region in view.regions if region.cut_off}
     chip = layout.chips.get(state.focus)
     on_the_right = chip is not None and chip.x + chip.width // 2 < area.width // 2
     if len(cut_off_halves) == 1:

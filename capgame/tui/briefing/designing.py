@@ -5,7 +5,7 @@ from __future__ import annotations
 from capgame.game.config import RunConfig
 from capgame.i18n import region_name, tr
 from capgame.levels.placement import role_knob_names
-from capgame.render.briefing.design_map import LEAD, DesignCursor
+from capgame.render.briefing.design_map import LEAD, MACHINE, SELECT, DesignCursor, parse_place
 from capgame.tui.briefing.placing import PlacementDraft
 from capgame.tui.briefing.planning import MAP_ROW, PlanEditor
 from capgame.tui.progress.campaign import Campaign
@@ -30,7 +30,8 @@ class DesignEditor:
 
     @property
     def cursor(self) -> DesignCursor:
-        return DesignCursor(self.draft.region, self._plan.knob_index == MAP_ROW, self.draft.donor, self.draft.problem)
+        draft, has_focus = self.draft, self._plan.knob_index == MAP_ROW
+        return DesignCursor(draft.region, has_focus, draft.donor, draft.problem, sized_for=draft.sized_for)
 
     @property
     def leader_knob(self) -> str:
@@ -58,6 +59,16 @@ class DesignEditor:
             self._move_leader()
         if not self.draft.unplaced and self.draft.placement != self._campaign.placement:
             self._commit_placement()
+
+    def move_machine(self, source: str, region: str) -> None:
+        """Move the machine at a click target's place to a region. The leader takes its crown along."""
+        source_region, index = parse_place(source)
+        machines = next(own.machines for own in self.view.regions if own.name == source_region)
+        leads = index is not None and index < len(machines) and machines[index].leads
+        self.edit(MACHINE, source)
+        self.edit(SELECT, region)
+        if leads and self.leader_knob and not self.draft.unplaced:
+            self._plan.set_knob(self.leader_knob, region)
 
     def _commit_placement(self) -> None:
         """Keep the leader where the map shows it, even if the offer's own region for it gets a machine again."""

@@ -15,7 +15,7 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.forecast import reveals_night
 from capgame.levels.nights import hides_cause
 from capgame.render.actions import DETAILS, HINT, RETRY, SHARE, WATCH
-from capgame.render.briefing.design_map import ADD, LEAD, MACHINE, REMOVE, SELECT
+from capgame.render.briefing.design_map import ADD, LEAD, REMOVE, SELECT
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, join_styled
 from capgame.render.timeline.forecast import FAULT_TARGET
@@ -28,6 +28,7 @@ from capgame.tui.messages import GoHome, StartShift
 from capgame.tui.preferences.keys import bind
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.widgets.canvas_widget import click_target
+from capgame.tui.widgets.map_draft import MAP_TARGETS
 from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.chooser import ProductChoice
@@ -491,6 +492,18 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
             self._select_offer(card.offer)
         self._clicked_card = card is not None and event.chain != 2
 
+    def on_mouse_move(self, event: events.MouseMove) -> None:
+        """Select the region over which a machine is being dragged."""
+        dragged = self.design and self.design.draft.dragged_machine(self.game.pointer.drag(event))
+        if self.design and dragged and dragged[1] != self.design.draft.region:
+            self.action_design(SELECT, dragged[1])
+
+    def on_mouse_up(self, event: events.MouseUp) -> None:
+        if self.design and (dragged := self.design.draft.dragged_machine(self.game.pointer.drag(event))):
+            self.clear_selection()
+            self.design.move_machine(*dragged)
+            self._show()
+
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (the base class's)
         """Set a knob, edit the design or switch pages."""
         kind, name = target
@@ -501,7 +514,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
                 if value:
                     self.plan.set_knob(self.plan.briefing.knobs[int(index)].name, value)
             self._show_page(self.page)
-        elif kind in (SELECT, MACHINE, ADD, REMOVE, LEAD):
+        elif kind in MAP_TARGETS:
             self.action_design(kind, name)
         elif kind == FAULT_TARGET:
             self.action_next_fault(int(name))

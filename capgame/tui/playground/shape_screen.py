@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
+from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 
@@ -14,14 +15,14 @@ from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.reshaping import Reshaping, reshape
 from capgame.playground.state import PlaygroundState
 from capgame.render.briefing.design_map import ADD, LEAD, MACHINE, REMOVE, SELECT, DesignCursor, draw_regions
-from capgame.render.canvas import Canvas, ClickTarget, Span
+from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, join_styled
 from capgame.render.glyphs import ENTER
 from capgame.tui.playground.shape_draft import ShapeDraft
 from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.map_draft import MAP_TARGETS
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
-from capgame.views.briefing.design import DesignView
 from capgame.views.briefing.layout import layout_view
 
 _KEY_HINTS = {
@@ -92,9 +93,11 @@ class ShapeScreen(WidgetScreen, inherit_bindings=False):
     def update_body(self) -> None:
         draft = self.draft
         view = layout_view(draft.shape.cluster, draft.shape.leader, has_leader=draft.has_leader)
-        cursor = DesignCursor(draft.region, has_focus=True, donor="", problem="", machine=draft.machine)
+        cursor = DesignCursor(
+            draft.region, has_focus=True, donor="", problem="", machine=draft.machine, sized_for=draft.sized_for
+        )
         self._advice.update(self._advice_text())
-        self._map.update(partial(_draw_map, view=view, cursor=cursor))
+        self._map.update(partial(draw_regions, view=view, cursor=cursor))
         add = self.hint_text("a", tr("shape.key-add-region"))
         remove = self.hint_text("x", tr("shape.remove-region", region=region_name(draft.region)))
         self._region_keys.update(join_styled("   ", (add, remove if len(view.regions) > 1 else "")))
@@ -150,8 +153,20 @@ class ShapeScreen(WidgetScreen, inherit_bindings=False):
             self._on_cancel()
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (the base class's)
-        if target[0] in (SELECT, MACHINE, ADD, REMOVE, LEAD):
+        if target[0] in MAP_TARGETS:
             self.action_edit(*target)
+
+    def on_mouse_move(self, event: events.MouseMove) -> None:
+        """Select the region over which a machine is being dragged."""
+        dragged = self.draft.dragged_machine(self.game.pointer.drag(event))
+        if dragged and dragged[1] != self.draft.region:
+            self.action_edit(SELECT, dragged[1])
+
+    def on_mouse_up(self, event: events.MouseUp) -> None:
+        if dragged := self.draft.dragged_machine(self.game.pointer.drag(event)):
+            source, region = dragged
+            self.draft.edit(MACHINE, source)
+            self.action_edit(SELECT, region)
 
     def _show(self) -> None:
         if self.draft.shape != self._previewed:
@@ -190,7 +205,3 @@ class ShapeScreen(WidgetScreen, inherit_bindings=False):
             return ""
         notes = "\n".join(self._preview.notes) if self.is_tall else join_sentences(*self._preview.notes)
         return [Span(tr("shape.if-applied"), bold=True), "\n", Span(notes, "unanswered")]
-
-
-def _draw_map(canvas: Canvas, view: DesignView, cursor: DesignCursor) -> None:
-    draw_regions(canvas, view, cursor, max(len(region.machines) for region in view.regions))

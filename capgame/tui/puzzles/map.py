@@ -9,7 +9,8 @@ from capgame.game.puzzles.attempt import PuzzleAttempt
 from capgame.levels.level import Level
 from capgame.render.canvas import Canvas
 from capgame.render.map.cluster_map import draw_map
-from capgame.render.map.layout import min_map_height
+from capgame.render.map.layout import cluster_shape, min_map_height
+from capgame.render.screen import MIN_WIDTH
 from capgame.render.shift.row_sharing import MIN_MAP_HEIGHT
 from capgame.render.state import RenderState
 from capgame.tui.engine.scheduler import JobClient
@@ -23,8 +24,7 @@ class PuzzleMap(Drawing):
 
     def __init__(self, level: Level) -> None:
         super().__init__(self._draw_view, id="puzzle-map")
-        regions = tuple((region.name, region.nodes) for region in level.cluster.regions)
-        self.styles.min_height = max(MIN_MAP_HEIGHT, min_map_height(regions))
+        self.styles.min_height = max(MIN_MAP_HEIGHT, min_map_height(MIN_WIDTH, cluster_shape(level.cluster)))
         self.view: ShiftView | None = None
         self._moment: tuple[PuzzleAttempt, int] | None = None
         self._moved = asyncio.Event()

@@ -1,4 +1,4 @@
-"""Decides which releases of the mouse button are clicks.
+"""Decides which releases of the mouse button are clicks, and which end a drag.
 
 Textual sends a click whenever the press and the release share a widget, but a drawing, a list or a footer is one widget
 with many targets. Here both must be on one target, with the left button, and with no key in between.
@@ -34,6 +34,7 @@ class _Spot:
 class Pointer:
     def __init__(self) -> None:
         self._pressed: _Spot | None = None
+        self._dragged: _Spot | None = None  # where the drag began that the last release has ended
 
     def track(self, event: events.Event, screen: Screen[Any]) -> None:
         """Call this before each input event is delivered. It suppresses the click that a release must not cause."""
@@ -41,7 +42,11 @@ class Pointer:
             self._pressed = _spot_at(screen, event.screen_offset) if event.button == LEFT_BUTTON else None
         elif isinstance(event, events.MouseUp):
             pressed, self._pressed = self._pressed, None
-            if not (pressed and event.button == LEFT_BUTTON and _is_click(pressed, screen, event.screen_offset)):
+            if event.button != LEFT_BUTTON:
+                pressed = None
+            is_click = pressed is not None and _is_click(pressed, screen, event.screen_offset)
+            self._dragged = None if is_click else pressed
+            if not is_click:
                 screen.suppress_click()
         elif isinstance(event, events.Key | events.Paste):
             self._pressed = None
@@ -52,6 +57,14 @@ class Pointer:
         if event.button == LEFT_BUTTON and self._pressed and target and self._pressed.kind == target[0] == kind:
             return target
         return None
+
+    def drag(self, event: events.MouseMove | events.MouseUp) -> tuple[ClickTarget, ClickTarget] | None:
+        """Return the target on which a drag began, and the one that it has reached or ended on; None without both."""
+        began = self._dragged if isinstance(event, events.MouseUp) else self._pressed
+        target = click_target(event.style)
+        if event.button != LEFT_BUTTON or began is None or began.target is None or target is None:
+            return None
+        return began.target, target
 
 
 def _is_click(pressed: _Spot, screen: Screen[Any], position: Offset) -> bool:

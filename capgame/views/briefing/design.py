@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from itertools import chain, combinations, product
+from dataclasses import dataclass, replace
+from itertools import chain, product
 
 from capgame.game.config import RunConfig, build_geography
 from capgame.game.placement import resolve_design
@@ -18,6 +18,7 @@ from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.views.briefing.details import LoadStep, RegionPlan
 from capgame.views.briefing.fault_scenes import Damage, FaultScene, find_damage
+from capgame.views.region_links import RegionLink, calm_links
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,15 +42,6 @@ class DesignRegion:
 
 
 @dataclass(frozen=True, slots=True)
-class RegionLink:
-    ends: tuple[int, int]  # the indexes of its regions, in order
-    round_trip_us: int
-    is_cut: bool
-    is_degraded: bool
-    stops_customers: bool
-
-
-@dataclass(frozen=True, slots=True)
 class DesignView:
     regions: tuple[DesignRegion, ...]
     links: tuple[RegionLink, ...]
@@ -58,6 +50,7 @@ class DesignView:
     fault: str  # the selected fault in words
     fault_index: int | None  # among the forecast's faults
     has_sides: bool  # that fault cuts some link
+    crossable: frozenset[tuple[int, int]] = frozenset()  # the ends of the cut links that customers can still cross
 
     @property
     def unplaced(self) -> int:
@@ -96,14 +89,16 @@ def design_view(
                 side=_side_size(geography, damage, replicas) if has_side else None,
             )
         )
+    links, crossable = _links(level, scene, target)
     return DesignView(
         regions=tuple(regions),
-        links=_links(level, scene, target),
+        links=links,
         machines=rules.machines,
         has_leader=bool(config and config.design and config.design.roles),
         fault=_describe_scene(scene, level.cluster.topology, target, is_leaderless=is_leaderless) if scene else "",
         fault_index=scene.index if scene else None,
         has_sides=bool(damage.cut),
+        crossable=crossable,
     )
 
 
@@ -143,24 +138,28 @@ def _rates(load: Sequence[LoadStep], scene: FaultScene | None) -> tuple[int, int
     return min(step.least for step in load), max(step.most for step in load)
 
 
-def _links(placed: Level, scene: FaultScene | None, leader: str) -> tuple[RegionLink, ...]:
-    """Return the link between each two regions. It is drawn as cut even if a region is empty."""
+def _links(
+    placed: Level, scene: FaultScene | None, leader: str
+) -> tuple[tuple[RegionLink, ...], frozenset[tuple[int, int]]]:
+    """Return the link between each two regions, and the ends of those that are cut only for the replicas.
+
+    A link is drawn as cut even if a region is empty.
+    """
     topology = placed.cluster.topology.without_empty_regions()
     damage = find_damage(scene.faults if scene else (), topology, leader)
+    names = list(topology.regions)
     links = []
-    for (first, one), (second, other) in combinations(enumerate(topology.regions), 2):
+    crossable = set()
+    for link in calm_links(placed.cluster):
+        one, other = (names[end] for end in link.ends)
         there = set(product(topology.regions[one], topology.regions[other]))
         back = set(product(topology.regions[other], topology.regions[one]))
-        links.append(
-            RegionLink(
-                ends=(first, second),
-                round_trip_us=placed.cluster.rtt_us[one, other],
-                is_cut=there <= damage.cut or back <= damage.cut,
-                is_degraded=not damage.degraded.isdisjoint(there | back),
-                stops_customers=_stops_customers(topology, damage, one, other),
-            )
-        )
-    return tuple(links)
+        is_cut = there <= damage.cut or back <= damage.cut
+        is_degraded = not is_cut and not damage.degraded.isdisjoint(there | back)
+        links.append(replace(link, is_cut=is_cut, is_degraded=is_degraded))
+        if is_cut and not _stops_customers(topology, damage, one, other):
+            crossable.add(link.ends)
+    return tuple(links), frozenset(crossable)
 
 
 def _stops_customers(topology: Topology, damage: Damage, one: str, other: str) -> bool:

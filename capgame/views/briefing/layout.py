@@ -2,27 +2,16 @@
 
 from __future__ import annotations
 
-from itertools import combinations
-
 from capgame.levels.sections.cluster import ClusterSpec, RegionSpec
-from capgame.views.briefing.design import DesignRegion, DesignView, PlacedMachine, RegionLink
+from capgame.views.briefing.design import DesignRegion, DesignView, PlacedMachine
+from capgame.views.region_links import calm_links
 
 
 def layout_view(cluster: ClusterSpec, leader: str, *, has_leader: bool) -> DesignView:
     """`has_leader` says whether the player can choose where the leader starts."""
-    links = (
-        RegionLink(
-            (first, second),
-            cluster.rtt_us[one.name, other.name],
-            is_cut=False,
-            is_degraded=False,
-            stops_customers=False,
-        )
-        for (first, one), (second, other) in combinations(enumerate(cluster.regions), 2)
-    )
     return DesignView(
         regions=tuple(_region_view(cluster, region, leader) for region in cluster.regions),
-        links=tuple(links),
+        links=calm_links(cluster),
         machines=len(cluster.nodes),
         has_leader=has_leader,
         fault="",

@@ -12,4 +12,3 @@ from capgame.views.shift.view import ShiftView
 class StartView:
     cluster: ShiftView
     latencies: tuple[BaselineLatencyView, ...]  # of the selected strategy; empty unless latency decides the level
-    shows_distances: bool

@@ -27,7 +27,6 @@ def start_view(level: Level, offer: str, knobs: Mapping[str, str], product: int,
     Unless the offer `is_picked` and built in, the replicas have their starting data but no roles.
     """
     config = configure_run(level, offer=offer, knobs=knobs)
-    is_decisive = _latency_decides(level)
     wording = current_wording()
     if is_picked and _is_built_in(config):
         cluster = _cluster_view(level, offer, tuple(knobs.items()), product, wording)
@@ -35,8 +34,8 @@ def start_view(level: Level, offer: str, knobs: Mapping[str, str], product: int,
         cluster = _cluster_view(level, "", (), product, wording)
         if plain := _offer_with_whole_copies(level, product):
             cluster = replace(cluster, copies=_cluster_view(level, plain, (), product, wording).copies)
-    latencies = _latencies(config.parts[product]) if is_picked and is_decisive else ()
-    return StartView(cluster, latencies, is_decisive)
+    latencies = _latencies(config.parts[product]) if is_picked and _latency_decides(level) else ()
+    return StartView(cluster, latencies)
 
 
 def _is_built_in(config: RunConfig) -> bool:

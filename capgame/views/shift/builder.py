@@ -14,6 +14,7 @@ from capgame.levels.campaign import position_label
 from capgame.levels.sections.display import ScreenDetail
 from capgame.views.claims import ServedInARow
 from capgame.views.forecast.builder import forecast_view
+from capgame.views.region_links import calm_links
 from capgame.views.shift.aftermath import describe_assumed_recovery, recovery_bar
 from capgame.views.shift.budgets import (
     ProjectionLookup,
@@ -22,7 +23,7 @@ from capgame.views.shift.budgets import (
     no_projection,
     product_views,
 )
-from capgame.views.shift.cluster_map import flight_views, long_round_trips
+from capgame.views.shift.cluster_map import flight_views
 from capgame.views.shift.controls import changed_knob_views, knob_views, knobs_in_words, shown_knob_views, verb_views
 from capgame.views.shift.copies.pictures import copy_pictures, reported_pictures
 from capgame.views.shift.copies.sight import Sight
@@ -90,7 +91,7 @@ def build_shift_view(
         cuts=state.cuts,
         flights=state.flights,
         links=state.links,
-        round_trips=() if state.faults else long_round_trips(session, state.links),
+        region_links=calm_links(level.cluster),
         headline=with_move_feedback(headline, session, state) if pictures else headline,
         log=state.pager,
         seconds=state.seconds,

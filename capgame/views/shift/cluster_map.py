@@ -13,7 +13,6 @@ from capgame.sim.nemesis.kinds import TargetKind
 from capgame.sim.nemesis.runner import ActiveFault
 from capgame.sim.requests import MONITOR_PREFIX
 from capgame.views.claims import CutOff
-from capgame.views.shift.aftermath import can_hide_faults
 from capgame.views.shift.nodes import chain_order
 from capgame.views.shift.view import CutView, FlightView, MonitorSiteView, RegionView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -170,22 +169,6 @@ def replica_links(session: Session) -> tuple[tuple[str, str], ...]:
     if session.service.config.strategy.in_line:
         return tuple(pairwise(chain_order(session)))
     return tuple(pair for pair in session.cluster.network.links if pair[0] < pair[1] and _is_between_nodes(pair))
-
-
-def long_round_trips(session: Session, links: Sequence[tuple[str, str]]) -> tuple[tuple[str, str, int], ...]:
-    """Return a link for each pair of regions whose round trip takes over half of a deadline.
-
-    These are the level's settings, so there are none where a hidden fault could make them false.
-    """
-    if can_hide_faults(session):
-        return ()
-    geography, deadline_us = session.cluster.geography, min(session.service.level.deadline_us.values())
-    by_regions: dict[frozenset[str], tuple[str, str, int]] = {}
-    for a, b in links:
-        here, there = geography.nodes[a], geography.nodes[b]
-        if here != there and 2 * geography.rtt_us[here, there] > deadline_us:
-            by_regions.setdefault(frozenset((here, there)), (a, b, geography.rtt_us[here, there]))
-    return tuple(by_regions.values())
 
 
 def flight_views(session: Session, visibility: VisibilityFilter) -> tuple[FlightView, ...]:

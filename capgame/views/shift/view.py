@@ -23,6 +23,7 @@ from capgame.views.claims import Claim
 from capgame.views.copy_picture import CopyPicture, CustomerView
 from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
+from capgame.views.region_links import RegionLink
 from capgame.views.request_path import PathView
 from capgame.views.requests import RequestsView
 from capgame.views.store_picture import StorePicture
@@ -473,7 +474,7 @@ class ShiftView:
     shows_everything: bool = False  # the player has asked for all details
     requests: RequestsView | None = None  # in the playground
     most_stars: int = 0  # those beyond `stars` are open: later traffic or the hidden cause decides
-    round_trips: tuple[tuple[str, str, int], ...] = ()  # the two nodes and the time of each link to label
+    region_links: tuple[RegionLink, ...] = ()  # without their faults, which `cuts` and `noise` have
     stores: Mapping[str, StorePicture] = field(default_factory=dict)  # by node; empty unless they are to be drawn
     timeline_rows: tuple[TimelineRow, ...] = ()  # each region's outcomes; `shift_timeline` adds the faults
     knob_words: tuple[tuple[str, str], ...] = ()  # (name, what it does at its value) for `shown_knobs`

@@ -1,0 +1,124 @@
+"""The links between regions, drawn as brackets under them, each with its round trip or its fault.
+
+└──── 40 ms ────┘ └╌╌╌ ╳ cut ╌╌╌┘
+└───────────── 60 ms ─────────────┘
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import lru_cache
+from typing import NamedTuple
+
+from capgame.i18n import tr
+from capgame.render.canvas import Canvas, ClickTarget, Rect, Span, spans_width
+from capgame.render.map.layout import MapLayout
+from capgame.render.map.link_rows import arrange_links
+from capgame.render.text import first_that_fits, text_width
+from capgame.values.units import format_bare_ms, format_ms
+from capgame.views.region_links import RegionLink
+
+
+class Bracket(NamedTuple):
+    """Where a link is drawn. Its ends rise to the regions."""
+
+    link: RegionLink
+    left: int
+    right: int
+    y: int
+
+    @property
+    def rect(self) -> Rect:
+        return Rect(self.left, self.y, self.right - self.left + 1, 1)
+
+
+@lru_cache(128)
+def place_links(layout: MapLayout, links: tuple[RegionLink, ...]) -> dict[tuple[int, int], Bracket]:
+    """Return the bracket of each link that has a row, by its ends."""
+    rows = arrange_links(links, layout.links.height).rows
+    return {link.ends: bracket_in_row(layout, link, index) for index, row in enumerate(rows) for link in row}
+
+
+def bracket_in_row(layout: MapLayout, link: RegionLink, row: int) -> Bracket:
+    """Return a link's bracket in one of the rows. A longer link ends nearer to the middles of its regions."""
+    rects = list(layout.regions.values())
+    first, second = (rects[end] for end in link.ends)
+    inset = len(rects) - 1 - link.span
+    left = min(first.right - 1, first.x + first.width // 2 + inset)
+    right = max(second.x, second.x + second.width // 2 - inset)
+    return Bracket(link, left, right, layout.links.y + row)
+
+
+def draw_region_links(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink, ...]) -> None:
+    """Draw the brackets, the longest first. `draw_link_labels` labels them later, over the messages."""
+    for bracket in reversed(place_links(layout, links).values()):
+        link = bracket.link
+        colour = _line_colour(canvas, link)
+        for y in range(layout.links.y, bracket.y):
+            canvas.put(bracket.left, y, "│", colour)
+            canvas.put(bracket.right, y, "│", colour)
+        line = ("╌" if link.is_faulty else "─") * (bracket.right - bracket.left - 1)
+        canvas.put(bracket.left, bracket.y, f"└{line}┘", colour, meta=_fault_target(link))
+
+
+def draw_link_labels(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink, ...]) -> list[Rect]:
+    """Label the brackets, and list the links that have none. Return the rectangles of those texts."""
+    rects = []
+    for bracket in place_links(layout, links).values():
+        label = link_label(bracket.link, bracket.rect.width - 2)
+        x = bracket.left + (bracket.rect.width - text_width(label)) // 2
+        canvas.put(x, bracket.y, label, _label_colour(canvas, bracket.link), bold=bracket.link.is_faulty)
+        rects.append(Rect(x, bracket.y, text_width(label), 1))
+    if listed := arrange_links(links, layout.links.height).listed:
+        rects.append(_draw_listed_links(canvas, layout, listed))
+    return rects
+
+
+def link_label(link: RegionLink, max_width: int) -> str:
+    """Return a link's round trip, and its fault if it has one, in as much detail as fits."""
+    time = format_ms(link.round_trip_us)
+    if not link.is_faulty:
+        return first_that_fits(max_width, f" {time} ", time.replace(" ", ""), format_bare_ms(link.round_trip_us))
+    word = tr("placement.link-cut" if link.is_cut else "placement.link-degraded")
+    sign = "╳" if link.is_cut else "≈"
+    if link.one_way_to == link.ends[1]:
+        word, sign = f"▸▸{word}", f"▸{sign}"
+    elif link.one_way_to == link.ends[0]:
+        word, sign = f"{word}◂◂", f"{sign}◂"
+    return first_that_fits(max_width, f" {time} {word} ", f" {word} ", word, sign)
+
+
+def listed_link_label(layout: MapLayout, link: RegionLink) -> str:
+    """Return `BAY–CAPE 100 ms`, for a link without a bracket."""
+    names = list(layout.regions)
+    label = link_label(link, layout.width).strip()
+    return f"{names[link.ends[0]].upper()}–{names[link.ends[1]].upper()} {label}"
+
+
+def _draw_listed_links(canvas: Canvas, layout: MapLayout, links: Sequence[RegionLink]) -> Rect:
+    """List as many of the links as fit, in the middle of the last row, with an ellipsis if there are more."""
+    spans: list[Span] = []
+    for link in links:
+        text = f" {listed_link_label(layout, link)} "
+        span = Span(text, _label_colour(canvas, link), link.is_faulty, meta=_fault_target(link))
+        if spans_width([*spans, span]) >= layout.width:
+            spans.append(Span("…", canvas.palette.muted))
+            break
+        spans.append(span)
+    rect = Rect((layout.width - spans_width(spans)) // 2, layout.links.bottom - 1, spans_width(spans), 1)
+    canvas.put_spans(rect.x, rect.y, *spans)
+    return rect
+
+
+def _line_colour(canvas: Canvas, link: RegionLink) -> str:
+    return _label_colour(canvas, link) if link.is_faulty else canvas.palette.link
+
+
+def _label_colour(canvas: Canvas, link: RegionLink) -> str:
+    if link.is_cut:
+        return canvas.palette.fault
+    return canvas.palette.unanswered if link.is_degraded else canvas.palette.data
+
+
+def _fault_target(link: RegionLink) -> ClickTarget | None:
+    return ("cut", link.fault) if link.fault else None
