@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from capgame.i18n import tr_lazy
 from capgame.render.actions import INSPECT
@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from capgame.views.shift.outlook import OutlookView
     from capgame.views.shift.plan import PlanView
     from capgame.views.shift.view import Headline, ShiftView
+    from capgame.views.timeline.view import PlannedFault
 
 SHIFT_KEYS = (
     ("space", tr_lazy("keys.pause")),
@@ -74,16 +75,6 @@ class CommandLineState:
     refused: bool = False  # `note` explains why the move is refused
     open: bool = False  # the line has the keyboard focus
     short_note: str = ""  # shown instead of `note` if that does not fit
-
-
-class PlannedFault(NamedTuple):
-    """A fault in the playground's script, whether or not it has started."""
-
-    label: str
-    begins: int
-    ends: int | None  # None if it lasts to the end of the shift
-    selected: bool  # the keys for moving and deleting apply to this fault
-    tag: str = ""  # a short form of the label
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from dataclasses import replace
 
+from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.i18n import tr
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.view import SecondView, ShiftView
+from capgame.views.shift.view import ShiftView
+from capgame.views.timeline.view import TimelineRow, add_outcomes
 from capgame.week.lifecycle import Week
 from capgame.week.names import day_name
 from capgame.week.troubles import NIGHT_US, ORDERS, PROFILES, dusk_us
@@ -33,20 +36,31 @@ def as_night_view(view: ShiftView, day: int, *, whole: bool = True) -> ShiftView
         uptime=replace(view.uptime, as_of=as_of),
         truth=replace(view.truth, as_of=as_of),
         seconds=view.seconds[dusk // SECOND_US :],
+        timeline_rows=tuple(_night_row(row, dusk) for row in view.timeline_rows),
         log=tuple(line._replace(at=line.at - dusk) for line in view.log if line.at >= dusk),
         faults=tuple(item._replace(begins=item.begins - dusk, ends=item.ends and item.ends - dusk) for item in faults),
         moves=tuple(item._replace(at=item.at - dusk) for item in view.moves),
     )
 
 
+def _night_row(row: TimelineRow, dusk: int) -> TimelineRow:
+    if row.outcomes is None:
+        return row
+    tonight = (times[bisect_left(times, dusk) :] for times in row.outcomes)
+    return replace(row, outcomes=OutcomeTimes(*(tuple([at - dusk for at in times]) for times in tonight)))
+
+
 def label_boots_as_restarts(view: ShiftView, week: Week) -> ShiftView:
     """Label the pause in which a machine replays its log as a restart."""
     boots = week.session.boots
-    named = {at: tr("faults.restart-label", target=node) for at, node in boots.items()}
-    faults = (
-        span._replace(label=named[span.begins], tag=tr("faults.restart-tag")) if span.begins in named else span
-        for span in view.faults
-    )
+    faults = []
+    for span in view.faults:
+        if span.begins not in boots:
+            faults.append(span)
+            continue
+        label = tr("faults.restart-label", target=boots[span.begins])
+        places = tuple(place._replace(label=label, brief=label) for place in span.places)
+        faults.append(span._replace(label=label, tag=tr("faults.restart-tag"), places=places))
     return replace(view, faults=tuple(faults))
 
 
@@ -56,5 +70,8 @@ def last_night_view(week: Week) -> ShiftView:
     for product in (PROFILES, ORDERS):
         week.session.shown = product
         views.append(as_night_view(label_boots_as_restarts(build_shift_view(week.session), week), week.day - 1))
-    pairs = zip(*(view.seconds for view in views), strict=True)
-    return replace(views[-1], seconds=tuple(SecondView(*map(sum, zip(*pair, strict=True))) for pair in pairs))
+    rows = []
+    for same_region in zip(*(view.timeline_rows for view in views), strict=True):
+        outcomes = [row.outcomes for row in same_region if row.outcomes is not None]
+        rows.append(replace(same_region[0], outcomes=add_outcomes(outcomes) if outcomes else None))
+    return replace(views[-1], timeline_rows=tuple(rows))

@@ -143,12 +143,12 @@ def test_an_announcement_without_effect_is_noted():
 
 def test_the_chart_marks_what_is_uncertain():
     level = level_with("{faults: range, until: 30s}, {crowds: range}")
-    canvas = RenderState().canvas(69, 5)  # a column for each second
+    canvas = RenderState().canvas(66, 4)  # a column for each second
     draw_forecast(canvas, forecast_view(level, BEFORE_SHIFT))
-    heading, faults, _, eu, _ = canvas.text().splitlines()
+    heading, us, eu, _ = canvas.text().splitlines()
     assert tr("forecast.for-seats", customers="150–350", seats=90) in heading
-    assert faults[7:] == "·" * 10 + "????" + "╱ US ╱╱╱" + "?" * 7 + "·" * 32
-    assert eu[7:] == "3–5/s".ljust(20, "░") + "3–12/s".ljust(40, "░")
+    assert us[14:33] == "????" + "╲cut off" + "?" * 7
+    assert eu[4:64] == "3–5/s".ljust(20, "░") + "3–12/s".ljust(40, "░")
 
 
 def test_the_clock_stops_in_time_for_a_promotion_before_the_earliest_start():
@@ -204,9 +204,9 @@ def test_the_preview_of_a_second_rebalance_allows_for_the_first():
 def test_the_finale_has_its_cuts_rates_and_seats_on_a_small_screen():
     view = build_shift_view(session_at(find_level("closing-night"), 6))
     text = draw_shift((80, 24), view, RenderState()).text()
-    assert all(part in text for part in ("─0:28─", "─0:50─", "⌂ 14/s", "12–14/s"))
+    assert all(part in text for part in ("─0:28─", "─0:50─", "⌂ 14/s", "12–14"))
     assert "0:42" not in text
-    chips = "n1 675 seats left", "n2 695 seats left", "n3 695 left refusing"
+    chips = "675 seats left", "695 seats left", "n3 refusing"
     assert all(chip in " ".join(text.split()) for chip in chips)
 
 
@@ -233,7 +233,7 @@ async def test_every_night_that_is_played_was_first_on_the_choice_page(tmp_path)
 
 def test_the_timeline_says_that_only_the_end_of_a_cut_is_unknown():
     text = screen(build_shift_view(run("closing-night", "primary-backup", "BORI6", 1)))
-    assert f" {tr('forecast.until', fault=tr('forecast.replicas'))} ???" in text
+    assert "╲n1 cut off →?" in text
 
 
 @pytest.mark.parametrize("hiding", ["", ", unseen: 20s"])

@@ -11,8 +11,10 @@ import pytest
 
 from capgame.analyses.known_plays import plays_on_night
 from capgame.game.headless import RunChoices
+from capgame.game.runs import ScoredRun
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.reference_plays import winning_plays
+from capgame.views.timeline.finished import result_timeline
 from tests.support.result_screen import result_on_screen
 
 METER = r"([█·]+)┃(█*) +([\d,.]+|broken)"
@@ -64,7 +66,7 @@ async def test_each_row_equals_a_headless_run(tmp_path, name):
     plays = list(plays_on_night(level, level.plays, "OTTER"))
     own, last_try = max(reversed(plays), key=lambda play: bool(play.moves)), RunChoices(level.offers[0].name, "OTTER")
     async with result_on_screen(tmp_path, level, last_try, own, size=(120, 40)) as (player, analysis):
-        text, table, outcome = str(player.text), analysis.table, analysis.outcome
+        text, table = str(player.text), analysis.table
     lines = [line for line in text.splitlines() if ROW.search(line)]
     limits = [number(limit) for limit in re.findall(r"(?<!\()max ([\d,.]+)", text)]  # not the first line's
     run_of = cache(lambda choices: choices.run(level, traced=False))
@@ -83,6 +85,8 @@ async def test_each_row_equals_a_headless_run(tmp_path, name):
         assert row.name.split()[0] in re.split("[=,]", row.play.choices.offer)
         assert row.play.choices.seed == "OTTER"
 
-    assert {region.name: region.requests for region in outcome.regions} == Counter(
-        op.group for op in run.service.judge.offered
+    timeline = result_timeline(ScoredRun.of(run), run.service.name)
+    outcomes = {row.region: row.totals for row in timeline.rows if any(row.totals)}
+    assert {region: totals.failed for region, totals in outcomes.items() if totals.failed} == Counter(
+        op.group for op in run.service.judge.offered if not op.in_time
     )

@@ -78,7 +78,7 @@ def test_the_debrief_describes_the_placed_cluster_and_not_the_starting_one():
     def describe(level, **knobs):
         run = run_level(level, knobs=knobs)
         view = debrief_view(ScoredRun(level, run.result), None, None, account=summarize_run(run, "").account)
-        return view.faults, [item.text for item in view.items]
+        return view.timeline, [item.text for item in view.items]
 
     assert describe(open_level((4, 1, 0), **keys), place="asia:1 us:4") == describe(fixed_level((1, 0, 4), **keys))
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from capgame.render.state import PlannedFault
 from capgame.tui.playground.fault_script import selected_fault_banner
+from capgame.views.timeline.view import PlannedFault
 
 
 @pytest.mark.parametrize(

@@ -9,9 +9,10 @@ from typing import Any
 
 from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.items import Account, Basis
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import PlayedFault, RunResult
 from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import compute_points, compute_score
+from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.rules import Debrief, ScoreRules
 from capgame.sim.nemesis.faults import Fault
@@ -87,7 +88,25 @@ def result(
         "anomalies": anomalies, "refusals": refusals,
         "timeline": [second(number, refusals, anomalies) for number in range(60)],
     }  # fmt: skip
-    return make_result(**run | changed)
+    return replace(make_result(**run | changed), outcomes=outcomes(refusals, anomalies), faults=played_faults())
+
+
+def outcomes(refusals: tuple[dict[str, Any], ...], anomalies: tuple[dict[str, Any], ...]) -> dict[str, OutcomeTimes]:
+    """Return two requests a second in each region, with all the harm in eu."""
+    steady = tuple(range(0, 60 * S, S // 2))
+    refused: list[int] = []
+    served = set(steady)
+    for cause in refusals:
+        period = range(cause["first_us"], cause["last_us"] + 1)
+        refused += (period[number * len(period) // cause["count"]] for number in range(cause["count"]))
+        served.difference_update(at for at in steady if at in period)
+    wrong = sorted(one["at_us"] for one in anomalies)
+    eu = OutcomeTimes(tuple(sorted(served)), (), tuple(sorted(refused)), tuple(wrong))
+    return {"us": OutcomeTimes(steady), "eu": eu}
+
+
+def played_faults() -> tuple[PlayedFault, ...]:
+    return tuple(PlayedFault(fault, fault.target, "n1", fault.at, fault.at + fault.for_us) for fault in LEVEL.faults)
 
 
 def second(number: int, refusals: tuple[dict[str, Any], ...], anomalies: tuple[dict[str, Any], ...]) -> dict[str, int]:

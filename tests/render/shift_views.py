@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from itertools import combinations
 
+from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import CommandLineState, RenderState, RoutePreview, TargetHint
@@ -35,6 +36,7 @@ from capgame.views.shift.view import (
     ShiftView,
     VerbView,
 )
+from capgame.views.timeline.view import FaultPlace, TimelineRow
 
 S = 1_000_000
 QUIET, BUSY = (2, 1, 1, 2, 3, 2, 1, 2), (30, 34, 38, 43, 40, 38, 41, 43)
@@ -60,6 +62,22 @@ def seconds(*spans: tuple[int, int, int, int, int]) -> tuple[SecondView, ...]:
         for count, ok, late, refused, wrong in spans
         for _ in range(count)
     )
+
+
+def rows(**regions: tuple[tuple[int, int, int, int, int], ...]) -> tuple[TimelineRow, ...]:
+    """Return each region's row, with the requests of its spans (see `seconds`) spread evenly over each second."""
+    result = []
+    for region, spans in regions.items():
+        times: list[list[int]] = [[], [], [], []]
+        for number, (_, *counts) in enumerate(seconds(*spans)):
+            for outcome, count in zip(times, counts, strict=True):
+                outcome += (number * S + index * S // count for index in range(count))
+        result.append(TimelineRow(region, outcomes=OutcomeTimes(*map(tuple, times))))
+    return tuple(result)
+
+
+def places(*regions: str, label: str, brief: str = "cut off") -> tuple[FaultPlace, ...]:
+    return tuple(FaultPlace(region, label.format(region.upper()), brief) for region in regions)
 
 
 def flight(now: int, source: str, target: str, share: float, kind: str = "data", lost: bool = False) -> FlightView:
@@ -144,7 +162,8 @@ def first_cut() -> ShiftView:
             PagerLine(0, "info", "02:13. Your shift begins."),
         ),
         seconds=seconds((20, 30, 0, 0, 0), (4, 20, 0, 10, 0)),
-        faults=(FaultSpan("cut n3 | n1 n2", "cut", 20 * S, None),),
+        timeline_rows=rows(us=((24, 20, 0, 0, 0),), eu=((20, 10, 0, 0, 0), (4, 0, 0, 10, 0))),
+        faults=(FaultSpan("cut n3 | n1 n2", "cut", 20 * S, None, places=places("eu", label="n3 cut off")),),
         moves=(), verbs=(ROUTE,),
         knobs=(KnobView("reads", "index", False), KnobView("election-timeout", "1s", False),
                KnobView("pre-vote", "on", False)),
@@ -175,6 +194,7 @@ def routed() -> ShiftView:
         headline=Headline("EU IS SERVED", "calm", "by n1 in us: 112 ms per read instead of 84. n3 is still alone."),
         log=(PagerLine(24_500_000, "you", "route eu n1. eu asks n1 now."), *view.log),
         seconds=seconds((20, 30, 0, 0, 0), (4, 20, 0, 10, 0), (8, 30, 0, 0, 0)),
+        timeline_rows=rows(us=((32, 20, 0, 0, 0),), eu=((20, 10, 0, 0, 0), (4, 0, 0, 10, 0), (8, 10, 0, 0, 0))),
         moves=(MoveMark(24_500_000, "route eu n1", True),),
     )  # fmt: skip
 
@@ -230,7 +250,8 @@ def fork() -> ShiftView:
             PagerLine(14 * S, "info", "An optical part is being swapped in east."),
         ),
         seconds=seconds((20, 40, 0, 0, 0), (3, 34, 1, 5, 0), (1, 35, 1, 1, 3), (1, 20, 0, 0, 4)),
-        faults=(FaultSpan("cut east | west cloud", "cut", 20 * S, None),),
+        timeline_rows=rows(east=((23, 20, 0, 0, 0), (2, 16, 0, 0, 4)), west=((20, 20, 0, 0, 0), (5, 14, 1, 5, 0))),
+        faults=(FaultSpan("cut east | west cloud", "cut", 20 * S, None, places=places("west", label="{} cut off")),),
         moves=(MoveMark(24_200_000, "tune scope any", True),),
         verbs=(
             VerbView("tune", "t", 1, 0, True, "turn a knob"), ROUTE, VerbView("fence", "f", 2, 0, True, "fence a node"),
@@ -282,9 +303,15 @@ def three_regions() -> ShiftView:
         links=mesh(*names), region_links=distances(3, 80, 150, 180),
         headline=Headline("ALL APART", "trouble", "three islands. us has a majority; eu is refused, 30 a second."),
         seconds=seconds((22, 90, 0, 0, 0), (12, 80, 4, 6, 1), (14, 40, 4, 46, 0)),
+        timeline_rows=rows(
+            us=((45, 30, 0, 0, 0), (3, 0, 0, 30, 0)), eu=((22, 30, 0, 0, 0), (12, 4, 20, 6, 1), (14, 14, 0, 16, 0)),
+            ap=((48, 30, 0, 0, 0),),
+        ),
         faults=(
-            FaultSpan("us ~ eu flaps", "cut", 22 * S, 30 * S), FaultSpan("n7 power", "crash", 41 * S, 46 * S),
-            FaultSpan("cut us | eu | ap", "cut", 45 * S, None), FaultSpan("ap storm?", "warning", 60 * S, 80 * S),
+            FaultSpan("us ~ eu flaps", "cut", 22 * S, 30 * S, places=places("eu", label="{} cut off")),
+            FaultSpan("n7 power", "crash", 41 * S, 46 * S, places=places("ap", label="n7 down", brief="n7 down")),
+            FaultSpan("cut us | eu | ap", "cut", 45 * S, None, places=places("us", "eu", "ap", label="{} cut off")),
+            FaultSpan("ap storm?", "warning", 60 * S, 80 * S),
         ),
         moves=(MoveMark(24 * S, "route eu n4", True), MoveMark(27 * S, "transfer n1", True),
                MoveMark(46 * S, "restart n7", False)),
@@ -332,6 +359,7 @@ def one_region() -> ShiftView:
             "n4 hears nothing from n1 but is heard: it keeps asking for votes, and term follows term.",
         ),
         seconds=seconds((33, 60, 0, 0, 0), (9, 54, 2, 4, 0)),
+        timeline_rows=rows(dc=((33, 60, 0, 0, 0), (9, 54, 2, 4, 0))),
         faults=(FaultSpan("n5 | *", "cut", 33 * S, None),),
         moves=(),
     )  # fmt: skip

@@ -10,10 +10,8 @@ from capgame.analyses.account.items import Account, Basis
 from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.render.debrief.account import draw_account
-from capgame.render.glyphs import RenderMode
-from capgame.render.timeline.outcomes import draw_outcome_column
 from capgame.views.copy_picture import CopyPicture
-from capgame.views.debrief.outcome import Outcome, RegionOutcome
+from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.view import debrief_view
 from tests.render.report_views import LEVEL, lost_by_truth
 from tests.render.shift_views import look
@@ -43,12 +41,10 @@ def test_an_item_after_the_first_needs_two_percent_of_a_limit(shares, marks):
     ids=["wrong answers first", "failed requests first", "no items", "intact data"],
 )
 def test_the_picture_shows_harmed_data_unless_failed_requests_come_first(items, has_harmed_data, shows_data):
-    region = RegionOutcome("ASIA", served=7, late=0, failed=3, wrong=0, requests=10)
-    outcome = Outcome(CopyPicture("", ("57 writes",)), (region,), has_harmed_data)
+    outcome = Outcome(CopyPicture("", ("57 writes",)), has_harmed_data)
     canvas = look().canvas(80, 12)
     draw_account(canvas, report_with(*items), outcome)
     assert ("57 writes" in canvas.text()) == shows_data
-    assert ("ASIA" in canvas.text()) != shows_data
 
 
 @pytest.mark.parametrize(("rows", "marks", "omitted"), [(12, ["A", "B", "C"], 4), (3, ["A", "B"], 12), (2, ["A"], 32)])
@@ -84,10 +80,3 @@ def test_a_formula_of_causes_is_left_to_the_details_even_if_it_fits():
     draw_account(canvas, report, None)
     assert " + " in report.items[0].heading
     assert "90 failed requests: several faults (see details)" in canvas.text()
-
-
-@pytest.mark.parametrize(("counts", "glyphs"), [((0, 20, 1), "╳╱╱"), ((0, 20, 0), "╱╱╱"), ((40, 19, 1), "╳██")])
-def test_a_wrong_answer_shows_on_the_timeline_among_many_failed_requests(counts, glyphs):
-    canvas = look(RenderMode.LINE).canvas(1, 3)
-    draw_outcome_column(canvas, 0, 2, 3, counts)
-    assert "".join(canvas.char(0, y) for y in range(3)) == glyphs

@@ -19,8 +19,7 @@ from capgame.render.map.walls import walled_gutters
 from capgame.render.shift.headline import draw_headline
 from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import CommandLineState, RoutePreview, TargetHint
-from capgame.render.timeline.axis import screen_axis
-from capgame.render.timeline.shift import draw_timeline
+from capgame.render.timeline.shift import draw_timeline, shift_axis
 from capgame.views.shift.view import CutView, Headline, KeySuggestion, MoveMark, NodeView, RegionView, ShiftView
 from tests.render.shift_views import VIEWS, distances, first_cut, fork, look, one_region, picking, routed, three_regions
 from tests.support.quotes import QuotableText, quote
@@ -253,9 +252,9 @@ def test_nearby_moves_share_a_timeline_label() -> None:
 
     def below(*at: float, count: int = 1) -> str:
         moves = [MoveMark(round(when * 1e6), name, True) for when, name in zip(at, names * count, strict=False)]
-        canvas = look().canvas(120, 5)
+        canvas = look().canvas(120, 7)
         draw_timeline(canvas, replace(view, moves=tuple(moves)), look())
-        return canvas.text().splitlines()[4]
+        return canvas.text().splitlines()[6]
 
     assert "▲tune fencing on · promote n2 · freeze n1━" in below(12, 13, 14)
     assert "tune fencing on · promote n2 · freeze n1▲" in below(87, 88, 89)
@@ -267,23 +266,17 @@ def test_nearby_moves_share_a_timeline_label() -> None:
 def test_timeline_click_maps_to_its_second() -> None:
     view = fork()
     assert all(
-        abs(
-            screen_axis(view.duration, 120).second_at(
-                screen_axis(view.duration, 120).column(second * 1_000_000 + 500_000)
-            )
-            - second
-        )
-        <= 1
+        abs(shift_axis(view, 120).second_at(shift_axis(view, 120).column(second * 1_000_000 + 500_000)) - second) <= 1
         for second in range(90)
     )
     page = draw_shift((120, 40), view, look())
     parts = shift_layout(120, 40, view, look())
-    assert page.click_target_at(screen_axis(view.duration, 120).column(24_500_000), parts.timeline.y + 1) == (
+    assert page.click_target_at(shift_axis(view, 120).column(24_500_000), parts.timeline.y + 1) == (
         "second",
         "24",
     )
-    axis = parts.timeline.y + 3
-    assert page.click_target_at(screen_axis(view.duration, 120).column(60_000_000) + 1, axis) == ("second", "60")
+    axis = parts.timeline.y + 4
+    assert page.click_target_at(shift_axis(view, 120).column(60_000_000) + 1, axis) == ("second", "60")
 
 
 def test_nodes_groups_cuts_verbs_and_keys_are_clickable() -> None:

@@ -19,7 +19,7 @@ from capgame.views.shift.view import DiskState, NodeState, PagerKind
 TABLES = [
     (inspector, "DISK_FAULT_TEXTS", {*DiskState} - {DiskState.HEALTHY}),
     (chips, "STATE_GLYPHS", {*NodeState} - {NodeState.OK}),
-    (faults, "FAULT_GLYPHS", {*FaultStyle} - {FaultStyle.WARNING}),
+    (faults, "FAULT_GLYPHS", {*FaultStyle}),
     (side_panel, "_PAGER_GLYPHS", {*PagerKind}),
     (sequence, "_STEP_GLYPHS", {*StepKind}),
     (sequence, "_STEP_COLOURS", {*StepKind} - {StepKind.OK}),

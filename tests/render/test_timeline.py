@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from capgame.render.state import PlannedFault, RenderState
+from capgame.render.state import RenderState
 from capgame.render.timeline.axis import TimeAxis, draw_axis
 from capgame.render.timeline.faults import FaultBar, draw_fault_lane
 from capgame.render.timeline.moves import Mark, draw_move_lane, split_into_lanes
@@ -18,6 +18,7 @@ from capgame.sim.nemesis.variation import TimeRange
 from capgame.tui.shift.markers import MarkerDrag
 from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.shift.view import FaultSpan
+from capgame.views.timeline.view import PlannedFault, TimelineRow
 from tests.render.shift_views import S, first_cut
 
 AXIS = TimeAxis(0, 60, 60 * S)
@@ -31,12 +32,18 @@ def move_lane(marks, caption=""):
 
 
 def shift_rows(now, spans, begins=(10, 10), ends=(37, 37)):
-    told = ComingFault(("EU cut off", "EU", "cut"), *(TimeRange(a * S, b * S) for a, b in (begins, ends)), True)
+    told = ComingFault("EU cut off", "cut", *(TimeRange(a * S, b * S) for a, b in (begins, ends)), True, kind="cut")
     forecast = ForecastView(60 * S, (told,), (), "")
+    return drawn_rows(now, spans, forecast)
+
+
+def drawn_rows(now, spans, forecast=None, script=()):
+    """Return the rows of a level with one region, without their names: its faults, its outcomes and the axis."""
     view = replace(first_cut(), now=now * S, duration=60 * S, faults=spans, moves=(), forecast=forecast)
-    canvas = RenderState().canvas(63, 3)
-    draw_timeline(canvas, view, RenderState())
-    return [row[1:] for row in canvas.text().splitlines()]
+    view = replace(view, regions=view.regions[:1], timeline_rows=(TimelineRow("us"),))
+    canvas = RenderState().canvas(67, 3)
+    draw_timeline(canvas, view, RenderState(script=script))
+    return [row[5:].ljust(61) for row in canvas.text().splitlines()]
 
 
 @pytest.mark.parametrize("seconds", [2, 7, 12, 25, 90, 600, 3600])
@@ -52,7 +59,7 @@ def test_an_axis_of_any_length_names_its_ends_and_times_between_in_their_columns
 @pytest.mark.parametrize("now", range(10, 37))
 def test_a_running_fault_with_an_announced_end_is_one_bar_with_one_label(now):
     faults, _, axis = shift_rows(now, (FaultSpan("EU cut off", "cut", 10 * S, None, "cut"),))
-    assert re.fullmatch("·{10}[╱╲▼]+ EU cut off [╱╲▼]+·{24}", faults)
+    assert re.fullmatch(" {10}╲[╱╲┃]* EU cut off [╱╲┃]* {24}", faults)
     assert axis.index("0:37") == 37
 
 
@@ -94,39 +101,22 @@ def test_only_the_left_button_drags(button, dragged):
 
 def fault_lane(selected=None):
     """Draw a crash that lasts all night, under a short fault and then a long one."""
+    spans = {"n1 down": range(2, 60), "slow": range(4, 26), "EU": range(38, 60)}
     bars = [
-        FaultBar(("n1 down",) * 3, range(2, 60), is_coming=True),
-        FaultBar(("slow",) * 3, range(4, 26), is_coming=True),
-        FaultBar(("EU",) * 3, range(28, 60), is_coming=True),
+        FaultBar((name,), columns, "✕", is_coming=True, selected=name == selected) for name, columns in spans.items()
     ]
-    if selected is not None:
-        bars[selected] = bars[selected]._replace(selected=True, expands=False)
     canvas = RenderState().canvas(61, 1)
     draw_fault_lane(canvas, 0, AXIS, bars)
-    return re.findall(r"╱ ([^╱]+) ╱", canvas.text())
+    return canvas.text()
 
 
-def test_a_covered_fault_is_named_with_the_first_fault_that_covers_it():
-    assert fault_lane() == ["n1 down; slow", "EU"]
-
-
-def test_a_selected_fault_shares_its_label_with_no_other():
-    assert fault_lane(selected=0) == ["n1 down"]
-    assert fault_lane(selected=1) == ["slow", "n1 down; EU"]
-
-
-def test_a_covered_fault_passes_over_a_cover_that_has_no_room_for_its_name():
-    spans = {"slow": range(27, 31), "EU": range(30, 58), "n1 down": range(23, 60)}
-    canvas = RenderState().canvas(61, 1)
-    draw_fault_lane(canvas, 0, AXIS, [FaultBar((name,) * 3, xs, is_coming=True) for name, xs in spans.items()])
-    assert " EU; n1 down " in canvas.text()
+@pytest.mark.parametrize("selected", [None, "n1 down", "slow"])
+def test_faults_in_one_lane_are_each_named_once(selected):
+    assert sorted(re.findall(r"[a-zA-Z][\w ]*\w", fault_lane(selected))) == ["EU", "n1 down", "slow"]
 
 
 def played_lane(now, spans, script=()):
-    view = replace(first_cut(), now=now * S, duration=60 * S, faults=spans, moves=(), forecast=None)
-    canvas = RenderState().canvas(63, 3)
-    draw_timeline(canvas, view, RenderState(script=script))
-    return canvas.text().splitlines()[0][1:]
+    return drawn_rows(now, spans, script=script)[0]
 
 
 @pytest.mark.parametrize("cut_ends", [9, 60])
@@ -135,14 +125,11 @@ def test_a_fault_that_is_over_is_not_named_after_the_playhead(now, cut_ends):
     cut = FaultSpan("EU cut off", "cut", 3 * S, cut_ends * S if cut_ends <= now else None, "cut")
     lane = played_lane(now, (cut, FaultSpan("n1 down", "crash", 6 * S, 9 * S, "crash")))
     assert not re.search("down|crash", lane[now:])
-    assert lane[now] == "▼"
-    if now == 40 and cut_ends == 9:
-        assert "EU cut off; n1 down" in lane
+    assert lane[now] == "┃"
+    assert lane[3] + lane[6] == "╲✕"
 
 
-@pytest.mark.parametrize(
-    ("now", "expected"), [(23, "· n1 down ✕╲╱▼·"), (31, "· n1 down ✕╲╱········▼"), (32, "·✕╲╱ n1 down ▼")]
-)
+@pytest.mark.parametrize(("now", "expected"), [(23, " n1 down✕╱╲┃"), (27, " n1 down✕╱╲    ┃"), (28, " ✕n1 down┃")])
 def test_a_short_fault_is_named_before_its_bar_until_there_is_room_after_it(now, expected):
     lane = played_lane(now, (FaultSpan("n1 down", "crash", 20 * S, 23 * S),))
     assert expected in lane
@@ -152,18 +139,20 @@ def test_a_short_fault_is_named_before_its_bar_until_there_is_room_after_it(now,
 @pytest.mark.parametrize("selected", [0, 1])
 def test_two_faults_at_one_instant_have_whole_labels(now, selected):
     spans = FaultSpan("EU cut", "cut", S, S + 1000), FaultSpan("n1 and n2 down", "crash", S + 1000, None)
-    script = tuple(PlannedFault(span.label, span.begins, span.ends, span is spans[selected]) for span in spans)
-    labels = [text.strip() for text in re.split("[·╱╲▼✕;]|  ", played_lane(now, spans, script)) if text.strip()]
-    assert spans[selected].label in labels
-    assert set(labels) <= {span.label for span in spans}
+    script = tuple(
+        PlannedFault(span.label, span.begins, span.ends, span is spans[selected], kind=span.kind) for span in spans
+    )
+    labels = [text.strip() for text in re.split("[╱╲┃✕▸┤]|  ", played_lane(now, spans, script)) if text.strip()]
+    assert any(label.startswith(spans[selected].label) for label in labels)
+    assert {label.removesuffix(" for good") for label in labels} <= {span.label for span in spans}
 
 
 @given(st.lists(st.tuples(st.integers(0, 59), st.integers(1, 30)), min_size=1, max_size=5), st.integers(-1, 4))
 def test_no_fault_label_covers_a_part_of_another(periods, selected):
     bars = [
-        FaultBar((f"<fault {n}>",) * 3, range(at, min(60, at + length)), is_over=True, selected=n == selected)
+        FaultBar((f"<fault {n}>",), range(at, min(60, at + length)), is_over=True, selected=n == selected)
         for n, (at, length) in enumerate(periods)
     ]
     canvas = RenderState().canvas(61, 1)
     draw_fault_lane(canvas, 0, AXIS, bars, cursor_x=60)
-    assert re.fullmatch(r"(<fault \d>|[·╱╲▼; ])*", canvas.text())
+    assert re.fullmatch(r"(<fault \d>|[╱╲┃┤ ])*", canvas.text())

@@ -7,7 +7,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
-from capgame.render.timeline.axis import screen_axis
+from capgame.render.timeline.shift import shift_axis
 from capgame.tui.playground.screen import PARTITION_KEY
 from tests.random_input.events import click_events, drag_events
 from tests.random_input.scenes import open_scene
@@ -64,11 +64,12 @@ async def test_a_refused_move_stops_the_clock_and_later_moves_stay(tmp_path):
 async def test_markers_are_placed_dragged_nudged_changed_and_removed(tmp_path):
     async with shift(tmp_path) as player:
         await player.begin_move("transfer n2")
-        await send(player, click_events(screen_axis(20 * S, 80).column(6 * S), player.where("▼")[1]))
+        axis = shift_axis(player.shift.view, 80)
+        await send(player, click_events(axis.column(6 * S), player.where("─0:20")[1]))
         assert not player.shift.move_input.state.selected_move
         await player.press("enter")
         x, y = player.where("▲")
-        await send(player, drag_events((x, y), (screen_axis(20 * S, 80).column(11 * S), y - 1)))
+        await send(player, drag_events((x, y), (axis.column(11 * S), y - 1)))
         assert planned(player) == [(11, "transfer n2")]
         await player.do("marker_earlier")
         await player.press("enter")
@@ -88,8 +89,10 @@ async def test_a_playgrounds_fault_is_dragged_and_one_undo_puts_it_back(tmp_path
     async with playing(tmp_path, won=True) as player:
         await open_scene(player, "PlaygroundScreen", "b", "G", 8, PARTITION_KEY, 20, "space")
         level = player.shift.workshop.stage.level
-        x, y = screen_axis(level.duration_us, 120).column(level.faults[0].at), player.where("▼")[1]
-        await send(player, drag_events((x + 1, y), (x + 40, y)))
+        axis = shift_axis(player.shift.view, 120)
+        x = axis.column(level.faults[0].at)
+        y = max(y for y, line in enumerate(player.text.splitlines()) if line[x : x + 1] == "╲")
+        await send(player, drag_events((x + 1, y), (x + 1 + -(-axis.columns // 3), y)))
         moved_us = player.shift.workshop.stage.level.faults[0].at - level.faults[0].at
         assert moved_us == level.duration_us // 3
         await player.do("undo")

@@ -10,6 +10,7 @@ import pytest
 import capgame
 from capgame.game.headless import run_level
 from capgame.game.holdings import Gap
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
@@ -22,6 +23,7 @@ from capgame.views.preview.leadership import preview_promote
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.copies import sight
 from capgame.views.shift.copies.amounts import Block, Standing, Totals, compose
+from capgame.views.timeline.finished import result_timeline
 from tests.oracle.pictures import check_pictures
 from tests.oracle.report import Report
 from tests.oracle.truth import Truth
@@ -280,10 +282,11 @@ def test_a_refused_customer_is_shown_only_while_the_refusals_last():
 @pytest.mark.slow
 def test_the_outcome_has_the_oversold_seats_or_the_unserved_customers():
     level = find_level("sold-out")
-    crdt, raft = (read_outcome(run_level(level, strategy=offer).service) for offer in ("crdt", "raft"))
+    runs = [run_level(level, strategy=offer) for offer in ("crdt", "raft")]
+    crdt, raft = (read_outcome(run.service) for run in runs)
     assert numbers(crdt.picture) == {Mark.OVER: capgame.run(level, strategy="crdt").counts["oversold"]}
     assert (crdt.has_harmed_data, raft.has_harmed_data, raft.picture.counts) == (True, False, ())
-    unserved = [sum(region.late + region.failed for region in outcome.regions) for outcome in (crdt, raft)]
+    unserved = [sum(row.totals.failed for row in result_timeline(ScoredRun.of(run)).rows) for run in runs]
     assert unserved == [0, capgame.run(level, strategy="raft").uptime.spent]
 
 
@@ -298,10 +301,11 @@ def test_the_oversold_count_says_when_it_was_taken_if_cancellations_lowered_it(s
 @pytest.mark.slow
 def test_an_overdraft_that_was_covered_later_stays_in_the_outcome():
     level = find_level("payday")
-    outcome = read_outcome(run_level(level, strategy="crdt").service)
+    run = run_level(level, strategy="crdt")
+    outcome = read_outcome(run.service)
     assert not outcome.picture.counts
     assert not outcome.has_harmed_data
-    wrong = sum(region.wrong for region in outcome.regions)
+    wrong = sum(row.totals.wrong for row in result_timeline(ScoredRun.of(run)).rows)
     assert wrong >= capgame.run(level, strategy="crdt").counts["overdraft"] > 0
 
 

@@ -41,7 +41,9 @@ def test_the_debrief_labels_faults_as_the_shift_did(name):
     level = find_level(name)
     run = run_level(level)
     during = {span.label for span in fault_spans(run.judged) if span.kind == "cut"}
-    after = {span.label for span in debrief_view(ScoredRun(level, run.result), None).faults}
+    after = {
+        fault.description for row in debrief_view(ScoredRun(level, run.result)).timeline.rows for fault in row.faults
+    }
     assert during
     assert during <= after
 
@@ -81,9 +83,9 @@ def test_a_backup_of_a_dead_primary_is_not_said_to_have_no_lag():
 def test_debrief_ends_a_clock_fault_where_the_shift_did(fault, moves, is_over):
     shift = level("raft", faults=(f"at: 1s, {fault}",), duration="6s", rates=("2/s", "2/s"))
     run = run_level(shift, moves=moves)
-    (span,) = debrief_view(ScoredRun(shift, run.result), None).faults
-    assert span.ends == (fault_spans(run.judged)[0].ends if is_over else None)
-    assert (span.ends is not None and span.ends < 6 * S) is is_over
+    (fault,) = (fault for row in debrief_view(ScoredRun(shift, run.result)).timeline.rows for fault in row.faults)
+    assert fault.ends.high == fault_spans(run.judged)[0].ends
+    assert (fault.ends.high < 6 * S, fault.never_ends) == (is_over, not is_over)
 
 
 def test_the_map_and_the_timeline_call_the_same_side_cut_off():

@@ -15,9 +15,10 @@ from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
 from capgame.views.debrief.ending import correctness_usage, describe_ending
 from capgame.views.debrief.notes import describe_hidden_costs
-from capgame.views.debrief.outcome import final_picture, region_outcomes
+from capgame.views.debrief.outcome import final_picture
 from capgame.views.debrief.view import debrief_view
 from capgame.views.shift.timeline import fault_spans
+from capgame.views.timeline.finished import result_timeline
 from capgame.views.wording.correctness import describe_sum, describe_usage
 from tests.analyses.account.reading import views_of
 from tests.recount.recount_runs import generated_run, make_level
@@ -72,7 +73,7 @@ def test_a_write_that_a_wiped_disk_lost_is_dated_at_the_wipe():
 def test_one_count_of_wrong_answers_is_shown():
     run = run_level(find_level(str(CASES / "last-replica.yaml")))
     assert describe_usage(correctness_usage(ScoredRun.of(run))) == "168 of 9 wrong answers"
-    assert sum(region.wrong for region in region_outcomes(run.service)) == 168
+    assert sum(row.totals.wrong for row in result_timeline(ScoredRun.of(run)).rows) == 168
     assert sum(len(item.anomalies) for item in observed_account(run).items) == 168
 
 
@@ -131,9 +132,9 @@ def test_overdrafts_of_different_sizes_are_separate_terms():
 @pytest.mark.slow
 def test_a_late_wrong_answer_is_among_its_regions_failed_requests():
     run = run_level(find_level("43-seconds"), strategy="pb-semi", seed="MANGO", traced=False)
-    [east] = region_outcomes(run.service)
-    assert east.late + east.failed == run.result.uptime.spent
-    assert east.served + east.late + east.failed + east.wrong > east.requests
+    east = result_timeline(ScoredRun.of(run)).rows[0].totals
+    assert east.failed == run.result.uptime.spent
+    assert sum(east) > run.result.uptime.offered
 
 
 @pytest.mark.slow

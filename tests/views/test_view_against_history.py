@@ -13,7 +13,7 @@ from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.causes import _slowness
 from capgame.views.shift.observe import observe
 from capgame.views.shift.quiet import has_just_changed, is_quiet
-from capgame.views.shift.view import BudgetUsage, BudgetView, FaultSpan, ResyncProgress, fit_faults_in_one_lane
+from capgame.views.shift.view import BudgetUsage, BudgetView, ResyncProgress
 from tests.support.every_verb import run_until
 
 S = 1_000_000
@@ -149,15 +149,6 @@ def test_a_shift_is_quiet_from_the_instant_that_the_time_to_decide_is_over(lengt
 def test_a_budget_is_spent_only_below_zero_and_its_overrun_rounds_up(left_ppm, at_risk_ppm, spent, times):
     budget = BudgetView("", 0, 0, left_ppm, 0, BudgetUsage((), ""), at_risk_ppm=at_risk_ppm)
     assert (budget.spent, budget.times) == (spent, times)
-
-
-@pytest.mark.parametrize(
-    ("begins", "ends", "shown_from"),
-    [(S, None, [S]), (S + 1, None, [9 * S]), (6 * S - 1, None, [9 * S]), (6 * S, None, [6 * S]), (2 * S, 9 * S, [])],
-)
-def test_a_minor_fault_that_would_cover_a_major_ones_label_waits_for_its_end(begins, ends, shown_from):
-    spans = [FaultSpan("", "cut", S, 9 * S), FaultSpan("", "slow", begins, ends)]
-    assert [span.begins for span in fit_faults_in_one_lane(spans, 20 * S)] == [S, *shown_from]
 
 
 @pytest.mark.parametrize(("replication", "old_primary_accepts"), [("async", True), ("semi-sync", False)])

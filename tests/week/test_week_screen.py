@@ -160,7 +160,7 @@ async def test_dawn_measures_every_row_against_one_mark(tmp_path, monkeypatch):
         assert ["┃█" in row for row in rows] == [True, False, False]
         assert tr("week.cost", uptime=228, truth=4) in player.text
         assert tr("week.cost", uptime=113, truth=34) in player.text
-        assert tr("week.chart.served") in line_with(player, tr("week.chart"))
+        assert f"▂ {tr('result.served')}" in player.text
 
 
 @pytest.mark.slow

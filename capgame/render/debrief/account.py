@@ -36,7 +36,7 @@ class _Block:
 
 
 def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None, remark: str = "") -> list[ItemView]:
-    """Draw the run's main harms with their causes and a `remark`, and in the spare rows a picture of the outcome.
+    """Draw the run's main harms with their causes and a `remark`, and in the spare rows a picture of harmed data.
 
     Return the items for which there was room.
     """
@@ -53,9 +53,9 @@ def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None, r
             canvas.set_click_target(Rect(0, y, canvas.width, len(block.lines)), ("item", str(index)))
         y += len(block.lines)
     # The picture waits for the causes, which would push it down.
-    if outcome is not None and y < canvas.height and not report.is_account_pending:
+    if outcome is not None and shows_data and y < canvas.height and not report.is_account_pending:
         picture = canvas.blank(canvas.width, canvas.height - y)
-        draw_outcome(picture, outcome, shows_data=shows_data)
+        draw_outcome(picture, outcome)
         canvas.paste(0, y, picture)
     return _shown_items(blocks)
 

@@ -27,12 +27,13 @@ from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width, wrap
 from capgame.render.timeline.axis import screen_axis, set_time_targets
 from capgame.render.timeline.forecast import draw_forecast, forecast_height
-from capgame.render.timeline.outcomes import draw_outcome_lane
+from capgame.render.timeline.outcomes import draw_outcome_lane, outcome_cells, outcome_legend
 from capgame.render.timeline.script import draw_script, script_height
 from capgame.values.units import format_clock
 from capgame.views.debrief.view import AvailabilitySegment, availability_segments
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.view import ShiftView
+from capgame.views.timeline.view import OutcomeCounts, add_outcomes
 
 MIN_MAP_HEIGHT, MAX_MAP_HEIGHT = 8, 20  # rows
 _UNATTENDED_RUN_HEIGHT = 8  # rows for the outcome bars, the result and the availability bar
@@ -64,9 +65,11 @@ def draw_editor_panel(size: tuple[int, int], view: EditorPanelView, state: Rende
         y = _draw_map_preview(canvas, y, min(MAX_MAP_HEIGHT, max(min_map_rows, free_rows)), view, state)
     y = draw_script(canvas, y, view.level, view.at)
     if final := view.final_view:
-        axis, rows = screen_axis(final.duration, width), range(y, y + 2)
-        set_time_targets(canvas, axis, rows)
-        draw_outcome_lane(canvas, rows, axis, final.seconds, final.now)
+        axis = screen_axis(final.duration, width)
+        outcomes = add_outcomes([row.outcomes for row in final.timeline_rows if row.outcomes is not None])
+        set_time_targets(canvas, axis, [y])
+        draw_outcome_lane(canvas, y, axis, outcome_cells(axis, outcomes, final.now))
+        canvas.put_spans(axis.left, y + 1, *outcome_legend(canvas, [OutcomeCounts(*map(len, outcomes))], axis.columns))
     chart = state.canvas(width, forecast_rows)
     draw_forecast(chart, forecast)
     canvas.paste(0, y + 2, chart)

@@ -26,11 +26,10 @@ from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.step_strip import draw_step_strip
 from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
 from capgame.render.state import CommandLineState, RenderState
-from capgame.render.timeline.shift import draw_timeline
+from capgame.render.timeline.shift import draw_timeline, timeline_height
 from capgame.values.units import format_clock
 from capgame.views.shift.view import ShiftView
 
-PLAYGROUND_TIMELINE_ROWS = 3  # with and without customers, so that they move nothing on the screen
 SIDE_WIDTH, DRAWER_WIDTH = 39, 34  # the drawer must not cover the gutter, where walls are
 
 
@@ -73,7 +72,7 @@ def has_side_panel(width: int, view: ShiftView) -> bool:
 def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -> ShiftLayout:
     """Divide the screen among its parts. The map gets the rows between the headline and the controls."""
     tall = height >= TALL_ROWS
-    controls = _control_rows(width, view, state, tall=tall)
+    controls = _control_rows(width, height, view, state)
     has_side = has_side_panel(width, view)
     map_width = width - SIDE_WIDTH if has_side else width
     min_map_rows = least_map_rows(view, map_width)
@@ -116,17 +115,17 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     )
 
 
-def _control_rows(width: int, view: ShiftView, state: RenderState, *, tall: bool) -> _ControlRows:
+def _control_rows(width: int, height: int, view: ShiftView, state: RenderState) -> _ControlRows:
     """Return the usual heights of the parts below the map."""
     move_rows = move_bar_height(view, width)
     command_rows = 1
-    if move_rows > 1 and not tall:  # the command line shares the move bar's last row
+    if move_rows > 1 and height < TALL_ROWS:  # the command line shares the move bar's last row
         if state.command.open or state.command.note:
             move_rows -= 1
         else:
             command_rows = 0
     return _ControlRows(
-        timeline=_timeline_height(view, tall=tall),
+        timeline=timeline_height(view, height),
         moves=move_rows,
         command=command_rows,
     )
@@ -189,17 +188,6 @@ def _shows_step_strip(view: ShiftView, state: RenderState) -> bool:
     """Return whether an experiment's steps take the place of the timeline."""
     uses_timeline = state.playhead is not None or any(fault.selected for fault in state.script or ())
     return view.is_experiment and view.is_simple and not uses_timeline
-
-
-def _timeline_height(view: ShiftView, *, tall: bool) -> int:
-    if view.is_playground:
-        return PLAYGROUND_TIMELINE_ROWS
-    crowd_count = len(view.forecast.crowds) if view.forecast else 0  # each gets a row, as far as the map can spare it
-    if tall:
-        return 5 + min(2, max(0, crowd_count - 2))
-    if len(view.regions) > 2 and not view.has_forecast:  # stacked regions need the axis's row
-        return 2
-    return 3 + (crowd_count > 1)
 
 
 def with_risk_note(view: ShiftView, state: RenderState) -> RenderState:

@@ -46,9 +46,9 @@ def screen_axis(duration: int, width: int) -> TimeAxis:
     return TimeAxis.between(1, width - 1, duration)
 
 
-def marker_time(duration: int, width: int, x: int) -> int:
+def marker_time(axis: TimeAxis, x: int) -> int:
     """Return the last whole second whose marker is in column `x` or before it, in microseconds."""
-    return (x * duration - 1) // screen_axis(duration, width).columns // SECOND_US * SECOND_US
+    return ((x - axis.left + 1) * axis.duration - 1) // axis.columns // SECOND_US * SECOND_US
 
 
 def draw_axis(

@@ -1,30 +1,27 @@
 """The lane of faults.
 
-    ···╱ cut east | west ╱╲╱▼╱╲╱····✕ n2 down ····???╱ NORTH ╱╱╱???···
+    ···╲ EU cut off ╱╲╱╲····✕n2 down····???╲ NORTH cut off ╱╱???··✕ n1 down for good ╱╱▸
 
-A fault that has begun is jagged, one to come is hatched, and `?` is where it is only possible. Where faults overlap,
-the later one is on top, and its label also names those that have no room for their own. No two labels overlap,
-and a fault that is over is never named beyond the cursor, where it would seem yet to come.
+A fault that has begun is jagged, one to come is hatched, one that may not come is dotted, and `?` is where its time is
+uncertain. Each fault has a cell of its own for the glyph of its kind, however many overlap. No two labels overlap, and
+a fault that is over is never named beyond the cursor, where it would seem yet to come.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence, Set
 from functools import lru_cache
-from itertools import groupby, product
 from typing import NamedTuple
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, ClickTarget
-from capgame.render.text import clip, text_width
+from capgame.render.text import text_width
 from capgame.render.timeline.axis import TimeAxis
 from capgame.sim.nemesis.kinds import FaultStyle
-from capgame.views.shift.view import FaultSpan
+from capgame.views.timeline.view import TimelineFault
 
-_LABEL_MARGIN = len("╱  ╱")  # what a label needs around it, inside its bar
-# The glyph at the start of a fault, by `drawn_as`. A cut needs none: the jagged pattern looks like a wall.
 FAULT_GLYPHS = {
-    FaultStyle.CUT: "",
+    FaultStyle.CUT: "╲",
     FaultStyle.CRASH: "✕",
     FaultStyle.PAUSE: "‖",
     FaultStyle.SLOW: "≈",
@@ -33,29 +30,43 @@ FAULT_GLYPHS = {
     FaultStyle.CLOCK: "▏",
     FaultStyle.DISK: "▏",
     FaultStyle.ORDER: "▸",
+    FaultStyle.WARNING: "?",
 }
+ENDLESS_GLYPH = "▸"
+END_GLYPH = "┤"  # where a fault ends while another goes on
+_OPEN_END = "→?"  # after the name of a fault whose end is not announced
 
 
 class FaultBar(NamedTuple):
-    labels: tuple[str, str, str]  # longest first
+    names: tuple[str, ...]  # longest first
     columns: range
-    glyph: str = ""
+    glyph: str = FAULT_GLYPHS[FaultStyle.CUT]
+    tag: str = ""  # only its kind, for when no name fits
     is_coming: bool = False
+    is_possible: bool = False  # it may not come here
     certain: range | None = None  # if only some of the columns are
-    is_growing: bool = False  # it ends at the present, so its label goes ahead of it
     is_over: bool = False  # it ended before the cursor, so its label stays behind that
+    never_ends: bool = False
     selected: bool = False
     target: ClickTarget | None = None
-    expands: bool = True  # when it is selected, it has its whole label
 
 
-class _Stretch(NamedTuple):
-    """Adjacent columns in which one bar is on top."""
+class FaultText(NamedTuple):
+    """A label or a mark, placed on a lane."""
 
+    x: int
+    text: str
     bar: FaultBar
-    columns: range
-    free_before: range  # the empty columns since the previous bar
-    free_after: range  # the empty columns before the next bar
+
+    @property
+    def columns(self) -> range:
+        return range(self.x, self.x + text_width(self.text))
+
+
+class LanePlan(NamedTuple):
+    starts: tuple[FaultText, ...]  # one for each bar
+    texts: tuple[FaultText, ...]  # the marks of ends, and then the labels, which may cover their own
+    taken: frozenset[int]  # the columns of them all
 
 
 def bar_columns(axis: TimeAxis, begins: int, ends: int | None) -> range:
@@ -64,152 +75,201 @@ def bar_columns(axis: TimeAxis, begins: int, ends: int | None) -> range:
     return range(x, max(x + 1, axis.column(axis.duration if ends is None else ends)))
 
 
-def span_bar(axis: TimeAxis, span: FaultSpan) -> FaultBar:
-    labels, columns = (span.label, span.label, span.tag or span.label), bar_columns(axis, span.begins, span.ends)
-    if span.kind == FaultStyle.WARNING:
-        return FaultBar(labels, columns, is_coming=True)
-    return FaultBar(labels, columns, FAULT_GLYPHS[span.kind])
+def fault_bar(axis: TimeAxis, fault: TimelineFault, now: int, cursor_us: int, *, is_brief: bool = False) -> FaultBar:
+    """Return a fault's bar, whose columns are empty if its time has passed without it.
+
+    With `is_brief`, its names leave out the region.
+    """
+    full, brief, tag = fault.labels
+    names: tuple[str, ...] = (brief,) if is_brief else tuple(dict.fromkeys((full, brief)))
+    first = axis.column(fault.begins.low)
+    if not fault.has_begun and now >= 0:
+        first = max(first, min(axis.column(now) + 1, axis.right - 1))
+    certain = None
+    if fault.never_ends:
+        names = (*(tr("timeline.for-good", fault=name) for name in names if fault.is_certain), *names)
+        stop = axis.right
+        certain = range(axis.column(fault.begins.high), stop)
+    elif fault.ends is not None:
+        stop = bar_columns(axis, fault.begins.low, fault.ends.high).stop
+        certain = range(axis.column(fault.begins.high), bar_columns(axis, fault.begins.low, fault.ends.low).stop)
+    elif fault.has_begun:
+        stop = bar_columns(axis, fault.begins.low, now).stop
+    else:
+        names = (f"{brief} {_OPEN_END}", brief)
+        stop = min(axis.right, first + 1 + text_width(names[0]))
+    is_over = fault.has_begun and fault.ends is not None and fault.ends.high <= cursor_us < axis.duration
+    return FaultBar(
+        names,
+        range(first, stop),
+        FAULT_GLYPHS[fault.kind],
+        tag,
+        is_coming=not fault.has_begun,
+        is_possible=not fault.is_certain,
+        certain=certain,
+        is_over=is_over,
+        never_ends=fault.never_ends,
+        selected=fault.is_selected,
+    )
+
+
+def split_bars(bars: Sequence[FaultBar], most: int) -> list[list[FaultBar]]:
+    """Put each bar in the first lane that is free. If all of `most` lanes are busy, take the first to be free again."""
+    lanes: list[list[FaultBar]] = []
+    for bar in bars:
+        stops = [max(other.columns.stop for other in lane) for lane in lanes]
+        free = [lane for lane, stop in zip(lanes, stops, strict=True) if stop <= bar.columns.start]
+        if free:
+            free[0].append(bar)
+        elif len(lanes) < most:
+            lanes.append([bar])
+        else:
+            lanes[stops.index(min(stops))].append(bar)
+    return lanes
 
 
 def draw_fault_lane(
-    canvas: Canvas, y: int, axis: TimeAxis, bars: Sequence[FaultBar], cursor_x: int = -1, cursor: str = "▼"
+    canvas: Canvas, y: int, axis: TimeAxis, bars: Sequence[FaultBar], cursor_x: int = -1, cursor: str = "┃"
 ) -> None:
-    """A label steps aside for the cursor if it can, and otherwise covers it."""
+    """Draw the faults in a row of their own. A label steps aside for the cursor if it can, and otherwise covers it."""
+    draw_fault_bands(canvas, y, bars, has_row=True)
+    canvas.put(cursor_x, y, cursor, canvas.palette.text, bold=True)
+    plan = plan_lane(axis, tuple(bars), cursor_x, True)
+    for text in plan.texts:
+        draw_fault_text(canvas, y, text)
+    draw_fault_starts(canvas, y, plan)
+
+
+def draw_fault_bands(canvas: Canvas, y: int, bars: Sequence[FaultBar], *, has_row: bool) -> None:
+    """Draw the bars without their texts. Unless the lane `has_row` for itself, the rest is drawn over them later."""
     palette = canvas.palette
-    canvas.put(axis.left, y, "·" * (axis.columns + 1), palette.faint)
-    for bar in _bottom_first(bars):
-        colour, band = palette.fault, palette.panel if bar.is_coming else palette.fault_band
+    for bar in sorted(bars, key=lambda bar: (bar.selected, bar.columns.start)):
+        colour = palette.fault
+        band = palette.wall_band if bar.is_possible else palette.fault_band
         if bar.selected:
-            colour, band = palette.background, palette.you
+            colour = palette.you
+            band = palette.you_band
+        elif has_row and bar.is_coming:
+            band = palette.panel
+        if not canvas.mode.coloured and (bar.selected or not (has_row or bar.is_coming)):
+            band = palette.fault  # reverse video
         canvas.put(bar.columns.start, y, _pattern(bar), colour, band, meta=bar.target)
-    canvas.put(cursor_x, y, cursor, palette.text, palette.background, bold=True)
-    for x, label, bar in _place_labels(axis, tuple(bars), cursor_x, tr("words.semicolon")):
-        if bar.selected and x in bar.columns:
-            canvas.put(x, y, label, palette.background, palette.you, bold=True, meta=bar.target)
-        elif bar.selected:
-            canvas.put(x, y, label, palette.you, palette.background, bold=True, meta=bar.target)
+
+
+def draw_fault_starts(canvas: Canvas, y: int, plan: LanePlan) -> None:
+    palette = canvas.palette
+    for x, glyph, bar in plan.starts:
+        colour = palette.you if bar.selected else palette.fault
+        if bar.is_possible and not bar.selected:
+            canvas.put(x, y, glyph, colour, bold=True, meta=bar.target)
         else:
-            colour = palette.text if x in bar.columns else palette.fault
-            canvas.put(x, y, label, colour, bold=bar.is_growing, meta=bar.target)
+            canvas.put(x, y, glyph, palette.background, colour, bold=True, meta=bar.target)
 
 
-def _bottom_first(bars: Sequence[FaultBar]) -> list[FaultBar]:
-    """Of faults with the same columns, the first is on top."""
-    return sorted(bars, key=lambda bar: (not bar.selected, -bar.columns.start, bar.columns.stop))[::-1]
+def draw_fault_text(canvas: Canvas, y: int, text: FaultText) -> None:
+    canvas.put(text.x, y, text.text, canvas.palette.text, bold=text.bar.selected, meta=text.bar.target)
+
+
+@lru_cache(64)
+def plan_lane(axis: TimeAxis, bars: tuple[FaultBar, ...], cursor_x: int, is_padded: bool) -> LanePlan:
+    """Place the bars' glyphs and labels. The labels lose their padding if that lets more of them fit."""
+    plans = [_place_texts(axis, bars, cursor_x, is_padded=is_padded)]
+    if is_padded and len(bars) > 1:
+        plans.append(_place_texts(axis, bars, cursor_x, is_padded=False))
+    return max(plans, key=lambda plan: len(plan.texts))
+
+
+def _place_texts(axis: TimeAxis, bars: Sequence[FaultBar], cursor_x: int, *, is_padded: bool) -> LanePlan:
+    """The selected bar chooses the place of its label first, and then the shortest."""
+    starts = _place_starts(axis, bars)
+    taken = {start.x for start in starts}
+    ends = [end for end in _end_marks(bars) if end.x not in taken]
+    labels = []
+    for start in sorted(starts, key=lambda start: (not start.bar.selected, len(start.bar.columns))):
+        blocked = taken | {end.x for end in ends if end.bar is not start.bar or end.text == ENDLESS_GLYPH}
+        options = _label_options(axis, start, bars, cursor_x, is_padded=is_padded)
+        label = next((option for option in options if blocked.isdisjoint(option.columns)), None)
+        if label is not None:
+            labels.append(label)
+            taken.update(range(label.x - 1, label.columns.stop + 1))
+    texts = (*ends, *labels)
+    return LanePlan(tuple(starts), texts, frozenset(x for text in (*starts, *texts) for x in text.columns))
 
 
 def _pattern(bar: FaultBar) -> str:
-    pattern = bar.glyph + (("╱" if bar.is_coming else "╱╲") * len(bar.columns))[len(bar.glyph) : len(bar.columns)]
-    if bar.certain is None:
+    motif = "╲╱"
+    if bar.is_coming:
+        motif = "┄" if bar.is_possible else "╱"
+    pattern = (motif * len(bar.columns))[: len(bar.columns)]
+    if bar.certain is None or bar.certain == bar.columns:
         return pattern
     return "".join(glyph if x in bar.certain else "?" for x, glyph in zip(bar.columns, pattern, strict=True))
 
 
-@lru_cache(16)
-def _place_labels(
-    axis: TimeAxis, bars: tuple[FaultBar, ...], cursor_x: int, separator: str
-) -> tuple[tuple[int, str, FaultBar], ...]:
-    """Name each fault at most once, at the widest stretch of it that is in sight.
-
-    A fault that is mostly covered shares the label of the first one that covers it.
-    """
-    placed = [(*_place_selected(axis, bar), bar) for bar in bars if bar.selected and bar.expands]
-    on_top = {x: bar for bar in _bottom_first(bars) for x in bar.columns}
-    on_top |= {column: bar for x, label, bar in placed for column in _label_columns(x, label)}
-    stretches = _find_stretches(axis, on_top)
-    covers = {bar: _first_cover(bar, stretches, cursor_x, separator) for bar in bars}
-    unnamed = list(bars)
-    for stretch in sorted(stretches, key=lambda stretch: (stretch.bar.selected, -len(stretch.columns))):
-        bar = stretch.bar
-        if bar.selected and bar.expands:
-            continue
-        if bar not in unnamed and not bar.selected:
-            continue
-        taken = {column for x, label, _ in placed for column in _label_columns(x, label)}
-        sharing = [other for other in unnamed if other is bar or covers[other] == stretch]
-        for named in (sharing or [bar], [bar]):
-            places = _places(stretch, named, cursor_x, separator)
-            if place := next((place for place in places if taken.isdisjoint(_label_columns(*place))), None):
-                placed.append((*place, bar))
-                unnamed = [other for other in unnamed if other not in named]
-                break
-    return tuple(placed)
+def _place_starts(axis: TimeAxis, bars: Sequence[FaultBar]) -> list[FaultText]:
+    """Move a glyph to the right of one in the same column. The longer bar's is first, as it has room further on."""
+    ordered = sorted(bars, key=lambda bar: (_first_certain_column(bar), -len(bar.columns)))
+    starts = []
+    x = axis.left - 1
+    for number, bar in enumerate(ordered):
+        x = min(max(x + 1, _first_certain_column(bar)), axis.right - len(ordered) + number)
+        if x >= axis.left:
+            starts.append(FaultText(x, bar.glyph, bar))
+    return starts
 
 
-def _label_columns(x: int, label: str) -> range:
-    return range(x, x + text_width(label))
+def _first_certain_column(bar: FaultBar) -> int:
+    return max(bar.columns.start, bar.certain.start) if bar.certain else bar.columns.start
 
 
-def _find_stretches(axis: TimeAxis, on_top: Mapping[int, FaultBar]) -> list[_Stretch]:
-    stretches = []
-    previous_stop = axis.left
-    for bar, group in groupby(range(axis.left, axis.right), on_top.get):
-        if bar is None:
-            continue
-        columns = list(group)
-        start = columns[0]
-        stop = columns[-1] + 1
-        next_start = next((x for x in range(stop, axis.right) if x in on_top), axis.right)
-        stretches.append(_Stretch(bar, range(start, stop), range(previous_stop, start), range(stop, next_start)))
-        previous_stop = stop
-    return stretches
+def _end_marks(bars: Sequence[FaultBar]) -> Iterator[FaultText]:
+    for bar in bars:
+        last = bar.columns[-1]
+        if bar.never_ends:
+            yield FaultText(last, ENDLESS_GLYPH, bar)
+        elif any(last in other.columns and last + 1 in other.columns for other in bars):
+            yield FaultText(last, END_GLYPH, bar)
 
 
-def _first_cover(bar: FaultBar, stretches: Sequence[_Stretch], cursor_x: int, separator: str) -> _Stretch | None:
-    """Return the first stretch over a bar that has room to name both; None if the bar has room for its own label."""
-    needed = text_width(bar.labels[1]) + _LABEL_MARGIN
-    if any(stretch.bar is bar and len(stretch.columns) >= needed for stretch in stretches):
-        return None
-    for stretch in stretches:
-        middle = stretch.columns[len(stretch.columns) // 2]
-        if stretch.bar is bar or stretch.bar.selected or middle not in bar.columns:
-            continue
-        if any(_places(stretch, [bar, stretch.bar], cursor_x, separator)):
-            return stretch
-    return None
+def _label_options(
+    axis: TimeAxis, start: FaultText, bars: Sequence[FaultBar], cursor_x: int, *, is_padded: bool
+) -> Iterator[FaultText]:
+    """Yield a bar's possible labels, the best first: a name inside it, a name beside it, and then its tag."""
+    bar = start.bar
+    others = [other for other in bars if other is not bar]
+    covered = {x for other in others if other.columns.start > bar.columns.start for x in other.columns}
+    occupied = {x for other in others for x in other.columns}
+    for names in (bar.names, (bar.tag,) if bar.tag else ()):
+        labels = [label for name in names for label in ((f" {name} ", name) if is_padded else (name,))]
+        for blocked in ({cursor_x, *covered}, covered):
+            for label in labels:
+                yield from _inside(start, label, blocked, is_overlapped=not occupied.isdisjoint(bar.columns))
+        for name in reversed(names):
+            yield from _beside(axis, start, name, cursor_x, occupied)
 
 
-def _joint_labels(bars: Sequence[FaultBar], separator: str) -> list[str]:
-    """Return a label of each length that names all the bars."""
-    by_length = zip(*(bar.labels for bar in bars), strict=True)
-    return [separator.join(dict.fromkeys(labels)) for labels in by_length]
+def _inside(start: FaultText, label: str, blocked: Set[int], *, is_overlapped: bool) -> Iterator[FaultText]:
+    """Yield the places within the bar. Among other bars, a label away from the start repeats the glyph."""
+    bar = start.bar
+    first = FaultText(start.x + 1, label, bar)
+    further = label.replace(label.strip(), bar.glyph + label.strip(), 1) if is_overlapped else label
+    for option in (first, *(FaultText(x, further, bar) for x in range(start.x + 2, bar.columns.stop))):
+        if option.columns.stop <= bar.columns.stop and blocked.isdisjoint(option.columns):
+            yield option
 
 
-def _places(stretch: _Stretch, named: Sequence[FaultBar], cursor_x: int, separator: str) -> Iterator[tuple[int, str]]:
-    """Yield the column and text of each label for the `named` bars that fits, the best first."""
-    is_past = any(bar.is_over for bar in named)
-    for room, label in _rooms(stretch, _joint_labels(named, separator), is_past=is_past):
-        stop = min(room.stop, cursor_x) if is_past else room.stop
-        width = text_width(label)
-        if room.start + width <= stop:
-            steps_aside = cursor_x in room[:width] and cursor_x + width < stop
-            yield cursor_x + 1 if steps_aside else room.start, label
-
-
-def _rooms(stretch: _Stretch, names: Sequence[str], *, is_past: bool) -> Iterator[tuple[range, str]]:
-    """Yield each label with the columns that it may start in and must fit in, the best first."""
-    bar, run, before, after = stretch
-    inside = run[1:-1]
-    padded = [f" {name} " for name in names]
-    if not bar.is_growing:
-        certain = bar.certain or run  # leave the uncertain ends in sight
-        core = range(max(run.start, certain.start) + 1, min(run.stop, certain.stop) - 1)
-        yield from product((core, inside), padded)
-        yield run[1:], names[-1]
-    for label in padded:
-        if bar.is_growing:
-            yield inside, label
-            yield after[1:], label
-        else:
-            yield after[:-1], label
-        if is_past:
-            yield before[-text_width(label) :], label
-
-
-def _place_selected(axis: TimeAxis, bar: FaultBar) -> tuple[int, str]:
-    """The selected fault has its whole label, even if that covers its neighbours' bars."""
-    label = clip(f" {bar.labels[0]} ", axis.columns)
-    width, columns = text_width(label), bar.columns
-    if width + 2 <= len(columns):
-        return columns.start + 1, label
-    return columns.stop if columns.stop + width <= axis.right else max(axis.left, columns.start - width), label
+def _beside(axis: TimeAxis, start: FaultText, name: str, cursor_x: int, occupied: Set[int]) -> Iterator[FaultText]:
+    """Yield the places of a label that is too long for its bar: from the glyph on, after the cursor, and before."""
+    bar = start.bar
+    width = text_width(name)
+    stop = axis.right
+    if bar.is_over and not bar.selected and cursor_x > start.x:
+        stop = cursor_x
+    options = [FaultText(start.x + 1, name, bar), FaultText(start.x + 2, name, bar)]  # another glyph may be in between
+    if start.x <= cursor_x <= bar.columns.stop:
+        options.append(FaultText(cursor_x + 1, name, bar))
+    options.append(FaultText(start.x - width, name, bar))
+    for option in options:
+        is_clear = option.x > start.x or occupied.isdisjoint(option.columns)
+        if is_clear and axis.left <= option.x <= stop - width and (bar.selected or cursor_x not in option.columns):
+            yield option

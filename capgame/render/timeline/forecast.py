@@ -1,8 +1,9 @@
-"""The timeline before a shift: the faults that are announced, and a lane for each crowd.
+"""The timeline before a shift: each region's announced faults and crowd.
 
-faults   ····╱ NORTH ╱╱╱·····╱ all apart ╱╱╱???····
-NORTH    14/s▇▇▇▇▇▇▇▇▇▇▇▇1/s▁▁▁▁▁▁▁2–14/s░░░░░░░░░░
-         0:00────0:10───0:20──────0:40────────────
+FORECAST ─────────────✕ leader down for good ╱╱╱╱╱╱╱▸
+NORTH    14/s▅▅╲cut off▅▅▅1/s▁▁▁▁▁▁▁2–14/s░░░░░░░░░░
+SOUTH    2/s▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁╲cut off▁▁▁▁▁▁▁▁▁▁▁▁▁▁
+         0:00────0:10───0:20──────0:40──────────────
 """
 
 from __future__ import annotations
@@ -11,37 +12,43 @@ from typing import TYPE_CHECKING
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas
-from capgame.render.map.region_title import brief_region_name
 from capgame.render.text import clip, first_that_fits, text_width
-from capgame.render.timeline.axis import TimeAxis, draw_axis
-from capgame.render.timeline.faults import FaultBar, bar_columns, draw_fault_lane
-from capgame.render.timeline.load import draw_load_lane, peak_of, steps_until, varies
+from capgame.render.timeline.axis import TimeAxis
+from capgame.render.timeline.chart import ChartOptions, draw_chart, name_width
+from capgame.render.timeline.load import peak_of, steps_until, varies
 from capgame.values.units import format_clock
-from capgame.views.forecast.view import ComingFault, ForecastView
+from capgame.views.forecast.view import ForecastView
+from capgame.views.timeline.builder import forecast_timeline
+from capgame.views.timeline.view import TimelineView
 
 if TYPE_CHECKING:
     from capgame.views.briefing.details import BriefingView
 
-NAME_WIDTH_MAX = 12
 FAULT_TARGET = "forecast-fault"  # the kind of a click target that has a fault's index
-_OPEN_END_MARGIN = len("╱  ???")  # around the label of a fault whose end is not announced
 
 
 def forecast_height(forecast: ForecastView | None) -> int:
     if forecast is None or not (forecast.faults or forecast.crowds):
         return 0
-    return 2 + bool(forecast.faults) + len(forecast.crowds) + bool(forecast.legend)
+    timeline = forecast_timeline(forecast)
+    return _has_heading(forecast, timeline) + bool(forecast.legend) + _chart_rows(timeline)
 
 
 def draw_forecast(canvas: Canvas, forecast: ForecastView | None) -> int:
-    """Draw the whole chart under a heading, and return its height."""
-    if forecast is None or not forecast_height(forecast):
+    """Draw the whole chart under its title, and return its height."""
+    if forecast is None or not (forecast.faults or forecast.crowds):
         return 0
     title = tr("forecast.title")
-    canvas.heading(0, 0, canvas.width, title, first_that_fits(canvas.width - text_width(title) - 3, forecast.demand))
+    has_heading = _has_heading(forecast, forecast_timeline(forecast))
+    if has_heading:
+        note = first_that_fits(canvas.width - text_width(title) - 3, forecast.demand)
+        canvas.heading(0, 0, canvas.width, title, note)
+    else:
+        canvas.put(0, 0, title, canvas.palette.text, bold=True)
     if forecast.legend:
         canvas.put(0, 1, clip(forecast.legend, canvas.width), canvas.palette.muted)
-    return draw_forecast_lanes(canvas, forecast, top=1 + bool(forecast.legend))
+    least_name_width = 0 if has_heading else text_width(title)
+    return draw_forecast_lanes(canvas, forecast, has_heading + bool(forecast.legend), least_name_width)
 
 
 def draw_load(canvas: Canvas, brief: BriefingView) -> int:
@@ -50,52 +57,29 @@ def draw_load(canvas: Canvas, brief: BriefingView) -> int:
     is_uncertain = any(varies(step, peak_of(crowds)) for _, steps in crowds for step in steps)
     title = tr("screens.the-shift-varies" if is_uncertain else "screens.the-shift")
     canvas.heading(0, 0, canvas.width, title, format_clock(brief.duration, tenths=False))
-    return draw_forecast_lanes(canvas, ForecastView(brief.duration, (), crowds, ""), 1, tr("screens.unknown-faults"))
+    canvas.put(0, 1, clip(tr("screens.unknown-faults"), canvas.width), canvas.palette.muted)
+    regions = tuple(region.name for region in brief.regions)
+    return draw_forecast_lanes(canvas, ForecastView(brief.duration, (), crowds, "", regions=regions), top=2)
 
 
-def draw_forecast_lanes(canvas: Canvas, forecast: ForecastView, top: int = 0, fault_note: str = "") -> int:
-    """Draw the lanes and their axis from row `top` on, and return the row below them."""
-    has_faults = bool(forecast.faults or fault_note)
-    names = [tr("screens.faults")] if has_faults else []
-    names += [brief_region_name(name, NAME_WIDTH_MAX) for name, _ in forecast.crowds]
-    axis = TimeAxis.between(max(map(text_width, names)) + 1, canvas.width - 1, forecast.duration)
-    for y, name in enumerate(names, top):
-        canvas.put(0, y, name, canvas.palette.muted)
-        canvas.put(axis.left, y, "·" * axis.columns, canvas.palette.faint)
-    if forecast.faults:
-        draw_fault_lane(canvas, top, axis, _fault_bars(axis, forecast))
-    elif fault_note:
-        canvas.put(axis.left + 2, top, clip(f" {fault_note} ", axis.columns - 4), canvas.palette.muted)
-    for y, (_, steps) in enumerate(forecast.crowds, top + has_faults):
-        draw_load_lane(canvas, y, axis, steps, peak_of(forecast.crowds))
-    draw_axis(canvas, top + len(names), axis, forecast_times(forecast, 0))
-    return top + len(names) + 1
+def draw_forecast_lanes(canvas: Canvas, forecast: ForecastView, top: int = 0, least_name_width: int = 0) -> int:
+    """Draw the regions' rows and their axis from row `top` on, and return the row below them."""
+    timeline = forecast_timeline(forecast)
+    left = max(least_name_width, name_width(row.region for row in timeline.rows)) + 1
+    axis = TimeAxis.between(left, canvas.width - 1, forecast.duration)
+    rows = range(top, top + _chart_rows(timeline))
+    options = ChartOptions(times=tuple(forecast_times(forecast, 0)), fault_target=FAULT_TARGET)
+    draw_chart(canvas, rows, timeline, axis, options)
+    return rows.stop
 
 
-def _fault_bars(axis: TimeAxis, forecast: ForecastView) -> list[FaultBar]:
-    bars = []
-    for index, fault in enumerate(forecast.faults):
-        target = (FAULT_TARGET, str(index)) if forecast.is_selectable else None
-        bar = coming_bar(axis, fault, axis.left)
-        bars.append(bar._replace(selected=index == forecast.selected, target=target, expands=False))
-    return bars
+def _chart_rows(timeline: TimelineView) -> int:
+    return bool(timeline.faults) + len(timeline.rows) + 1
 
 
-def coming_bar(axis: TimeAxis, fault: ComingFault, first_x: int) -> FaultBar:
-    """Return the part of an announced fault from column `first_x` on, which may be empty."""
-    earliest = axis.column(fault.begins.low)
-    start = max(earliest, first_x)
-    labels = fault.labels
-    if fault.ends is None:
-        tag = labels[-1]
-        until = tr("forecast.until", fault=tag)  # or the question marks seem to doubt the fault, and not its end
-        labels = until, tag, tag
-        stop = min(axis.right, start + text_width(until) + _OPEN_END_MARGIN)
-        certain = range(earliest, earliest + 1)
-    else:
-        least, stop = (bar_columns(axis, fault.begins.low, at).stop for at in (fault.ends.low, fault.ends.high))
-        certain = range(axis.column(fault.begins.high), least) if fault.certain else range(0)
-    return FaultBar(labels, range(start, stop), is_coming=True, certain=certain)
+def _has_heading(forecast: ForecastView, timeline: TimelineView) -> bool:
+    """Return whether the title needs a row. Otherwise it stands beside the faults of no one region."""
+    return bool(forecast.demand or forecast.legend) or not timeline.faults
 
 
 def forecast_times(forecast: ForecastView, now: int) -> list[int]:

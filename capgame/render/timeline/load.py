@@ -1,8 +1,8 @@
-"""The lane of a quantity that changes in steps, such as a region's load: `14/s▇▇▇▇▇▇1/s▁▁▁▁▁2–14/s░░░░░`."""
+"""The lane of a quantity that changes in steps, such as a region's load: `14/s▅▅▅▅▅▅1/s▁▁▁▁▁2–14/s░░░░░`."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence, Set
 
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.render.canvas import Canvas
@@ -10,7 +10,8 @@ from capgame.render.text import text_width
 from capgame.render.timeline.axis import TimeAxis
 from capgame.values.units import format_rate
 
-_BLOCKS = "▁▂▃▄▅▆▇"  # without the full block, so that neighbouring lanes don't merge
+_BLOCKS = "▁▂▃▄▅"  # without the highest, so that a fault's band shows above them
+_NOTABLE_PARTS = 7  # rates that differ by less than one such part of the peak count as the same
 
 
 def format_rates(least: int, most: int) -> str:
@@ -23,8 +24,8 @@ def peak_of(lanes: Iterable[tuple[str, Sequence[CrowdStep]]]) -> int:
 
 
 def varies(step: CrowdStep, peak: int) -> bool:
-    """Return whether nights differ by more than a bar can show."""
-    return (step.most - step.least) * len(_BLOCKS) > peak
+    """Return whether nights differ enough to matter."""
+    return (step.most - step.least) * _NOTABLE_PARTS > peak
 
 
 def steps_until(duration: int, changes: Sequence[tuple[int, int, int]]) -> tuple[CrowdStep, ...]:
@@ -35,14 +36,43 @@ def steps_until(duration: int, changes: Sequence[tuple[int, int, int]]) -> tuple
 
 def draw_load_lane(
     canvas: Canvas, y: int, axis: TimeAxis, steps: Sequence[CrowdStep], peak: int,
-    *, within: range | None = None, describe: Callable[[int, int], str] = format_rates,
+    *, within: range | None = None, describe: Callable[[int, int], str] = format_rates, avoid: Set[int] = frozenset(),
 ) -> None:  # fmt: skip
-    """Draw the steps, or their part `within` some columns. `░` marks one that depends on the night."""
+    """Draw the steps, or their part `within` some columns. `░` marks one that depends on the night.
+
+    The columns in `avoid` are left as they are.
+    """
     left, right = (axis.left, axis.right) if within is None else (within.start, within.stop)
+    taken = set(avoid)
     for step in steps:
-        x = max(left, axis.column(step.begins))
-        if (width := min(right, axis.column(step.ends)) - x) > 0:
-            glyph = "░" if varies(step, peak) else _BLOCKS[max(0, step.most) * (len(_BLOCKS) - 1) // max(1, peak)]
-            canvas.put(x, y, glyph * width, canvas.palette.dim)
-            if text_width(label := describe(step.least, step.most)) < width:
-                canvas.put(x, y, label, canvas.palette.text)
+        columns = range(max(left, axis.column(step.begins)), min(right, axis.column(step.ends)))
+        glyph = "░" if varies(step, peak) else _BLOCKS[max(0, step.most) * (len(_BLOCKS) - 1) // max(1, peak)]
+        stretches = _free_stretches(columns, avoid)
+        for stretch in stretches:
+            canvas.put(stretch.start, y, glyph * len(stretch), canvas.palette.dim)
+        if label := _place_label(describe(step.least, step.most), stretches, taken):
+            x, text = label
+            taken.add(canvas.put(x, y, text, canvas.palette.data) - 1)
+
+
+def _place_label(label: str, stretches: Sequence[range], taken: Set[int]) -> tuple[int, str] | None:
+    """Return the column and text for the first stretch that has room. After other text, a rate may lose its unit."""
+    for stretch in stretches:
+        text = f" {label}" if stretch.start - 1 in taken else label
+        if text_width(text) < len(stretch):
+            return stretch.start, text
+    number = label.removesuffix("/s")
+    for stretch in stretches:
+        if stretch.start - 1 in taken and text_width(number) <= len(stretch):
+            return stretch.start, number
+    return None
+
+
+def _free_stretches(columns: range, avoid: Set[int]) -> list[range]:
+    stretches = []
+    start = columns.start
+    for stop in (*sorted(x for x in avoid if x in columns), columns.stop):
+        if start < stop:
+            stretches.append(range(start, stop))
+        start = stop + 1
+    return stretches

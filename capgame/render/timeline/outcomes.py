@@ -1,71 +1,157 @@
-"""The lane of request outcomes: a stacked bar for each column, in which failures are bright."""
+"""The lane of request outcomes, and its legend.
+
+    ▂▂▂▂▂▂▃▆▆▆▆▆▄▂▂▁▂▂▂
+
+Served requests are a low line. A column with failures takes their colour, and rises with their share. It stays below
+the top of its row, so that a fault's band shows above it.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from enum import Enum, auto
 from functools import lru_cache
 from itertools import groupby
+from typing import NamedTuple
 
-from capgame.render.canvas import Canvas
+from capgame.game.scoring.outcome_log import OutcomeTimes
+from capgame.i18n import tr
+from capgame.render.canvas import Canvas, Span, spans_width
+from capgame.render.palette import Palette
+from capgame.render.text import text_width
 from capgame.render.timeline.axis import TimeAxis
-from capgame.values.units import SECOND_US
-from capgame.views.shift.view import SecondView
-
-_EIGHTHS = "▁▂▃▄▅▆▇"
+from capgame.render.timeline.faults import FaultText
+from capgame.views.timeline.view import OutcomeCounts, count_outcomes
 
 
-def draw_outcome_lane(canvas: Canvas, rows: range, axis: TimeAxis, seconds: Sequence[SecondView], until: int) -> None:
-    canvas.put(axis.left, rows[-1], "·" * (axis.columns + 1), canvas.palette.faint)
-    outcomes = [sum_outcomes(seconds[part]) for part in _column_seconds(axis)[: axis.column(until) - axis.left]]
+class Shade(Enum):
+    IDLE = auto()  # there was no request
+    SERVED = auto()
+    LATE = auto()
+    REFUSED = auto()
+    WRONG = auto()
+
+
+class OutcomeCell(NamedTuple):
+    shade: Shade
+    quarters: int = 0  # the share of the requests that were not served, rounded
+    has_wrong: bool = False  # some answers were wrong, but more requests failed
+
+
+_BLOCKS = "▂▃▄▅▆"  # by quarters
+_MONOCHROME_GLYPHS = {Shade.LATE: "▓", Shade.REFUSED: "╱", Shade.WRONG: "╳"}
+_FAILURES = (Shade.LATE, Shade.REFUSED, Shade.WRONG)
+_HALF = 2  # in quarters
+
+
+def outcome_cells(axis: TimeAxis, outcomes: OutcomeTimes, until: int) -> list[OutcomeCell]:
+    """Return a cell for each column up to that of `until`."""
+    starts = _column_starts(axis)[: axis.column(until) - axis.left + 1]
+    if until >= axis.duration:  # the last column is only the end, so what comes after the shift goes in the one before
+        starts = starts[:-1]
+    return list(map(_cell, count_outcomes(outcomes, starts)))
+
+
+def draw_outcome_lane(canvas: Canvas, y: int, axis: TimeAxis, cells: Sequence[OutcomeCell]) -> None:
+    """Draw the cells from the start of the axis. They keep the background that they are on."""
     x = axis.left
-    # Columns without failures look alike, whatever their count, and are drawn together.
-    for counts, run in groupby(outcomes, lambda own: own if own[1] or own[2] else (own[0] and 1, 0, 0)):
-        width = len(list(run))
-        if any(counts):
-            draw_outcome_column(canvas, x, rows[-1], len(rows), counts, width)
-        x += width
+    for cell, run in groupby(cells):
+        above = canvas.palette.wrong if cell.has_wrong and canvas.mode.coloured else None
+        x = canvas.put(x, y, _glyph(canvas, cell) * len(list(run)), _colour(canvas.palette, cell.shade), above)
 
 
-def sum_outcomes(seconds: Sequence[SecondView]) -> tuple[int, int, int]:
-    """Return the totals (ok, late or refused, wrong)."""
-    ok = missed = wrong = 0
-    for second in seconds:
-        ok += second.ok
-        missed += second.late + second.refused
-        wrong += second.wrong
-    return ok, missed, wrong
-
-
-def draw_outcome_column(
-    canvas: Canvas, x: int, bottom: int, rows: int, counts: tuple[int, int, int], width: int = 1
+def draw_text_over_outcomes(
+    canvas: Canvas, y: int, axis: TimeAxis, cells: Sequence[OutcomeCell], text: FaultText
 ) -> None:
-    """Draw a stacked bar: served requests below, failures above.
+    """Write a fault's label so that the outcomes show through it.
 
-    Any failure gets at least an eighth of a cell, or a whole cell in the monochrome modes. Failures look like the
-    commoner of their two kinds, but the top cell shows any wrong answer.
+    The colour of any failures is behind the letters. Where most were served, an underline continues their line.
     """
     palette = canvas.palette
-    ok, missed, wrong = counts
-    ok_eighths = ok * rows * 8 // sum(counts)
-    for row in range(rows):
-        eighths = ok_eighths - 8 * row
-        y = bottom - row
-        shows_wrong = wrong >= missed or (wrong > 0 and row == rows - 1)
-        failure_colour, failure_glyph = (palette.wrong, "╳") if shows_wrong else (palette.unanswered, "╱")
-        if eighths >= 8:
-            canvas.put(x, y, "█" * width, palette.ok_fill)
-        elif not canvas.mode.coloured:
-            canvas.put(x, y, failure_glyph * width)
-        elif eighths <= 0:
-            canvas.put(x, y, "█" * width, failure_colour)
-        else:
-            canvas.put(x, y, _EIGHTHS[eighths - 1] * width, palette.ok_fill, failure_colour)
+    x = text.x
+    for cell, letters in groupby(_letters_on_cells(axis, cells, text), lambda pair: pair[0]):
+        colour = palette.text
+        fill = None
+        if cell.shade in _FAILURES and canvas.mode.coloured:
+            colour, fill = _colours_over(palette, cell)
+        is_served = cell.shade is not Shade.IDLE and cell.quarters < _HALF
+        part = "".join(letter for _, letter in letters)
+        x = canvas.put(x, y, part, colour, fill, bold=text.bar.selected, underline=is_served, meta=text.bar.target)
+
+
+def outcome_legend(canvas: Canvas, totals: Sequence[OutcomeCounts], max_width: int) -> list[Span]:
+    """Name each shade that these rows have."""
+    served, late, refused, wrong = map(any, zip(OutcomeCounts(), *totals, strict=True))
+    spans: list[Span] = []
+    for refused_name, gap in ((tr("timeline.refused-or-unanswered"), " "), (tr("timeline.not-answered"), "")):
+        entries = (
+            (served, OutcomeCell(Shade.SERVED), tr("result.served")),
+            (late, OutcomeCell(Shade.LATE, 4), tr("result.late")),
+            (refused, OutcomeCell(Shade.REFUSED, 4), refused_name),
+            (wrong, OutcomeCell(Shade.WRONG, 4), tr("result.wrong")),
+        )
+        spans = []
+        for is_present, cell, name in entries:
+            if is_present:
+                spans.append(Span(_glyph(canvas, cell), _colour(canvas.palette, cell.shade)))
+                spans.append(Span(f" {name} {gap}", canvas.palette.muted))
+        if spans_width(spans) <= max_width:
+            break
+    return spans
+
+
+@lru_cache(4096)
+def _cell(counts: OutcomeCounts) -> OutcomeCell:
+    """A column takes the shade of its commonest failure."""
+    served, late, refused, wrong = counts
+    harmed = max(late + refused, wrong)  # a late answer may be wrong too
+    if not harmed:
+        return OutcomeCell(Shade.SERVED if served else Shade.IDLE)
+    quarters = round(4 * harmed / (harmed + served))
+    if wrong == harmed:
+        return OutcomeCell(Shade.WRONG, quarters)
+    return OutcomeCell(Shade.LATE if late > refused else Shade.REFUSED, quarters, has_wrong=wrong > 0)
+
+
+def _colours_over(palette: Palette, cell: OutcomeCell) -> tuple[str, str]:
+    """Return the colour of a letter over some failures, and its background, which is dim if they are few."""
+    if cell.quarters < _HALF:
+        return palette.text, palette.wrong_band if cell.shade is Shade.WRONG else palette.unanswered_band
+    return palette.text if cell.shade is Shade.LATE else palette.background, _colour(palette, cell.shade)
+
+
+def _letters_on_cells(axis: TimeAxis, cells: Sequence[OutcomeCell], text: FaultText) -> list[tuple[OutcomeCell, str]]:
+    pairs = []
+    index = text.x - axis.left
+    for letter in text.text:
+        pairs.append((cells[index] if index < len(cells) else OutcomeCell(Shade.IDLE), letter))
+        index += text_width(letter)
+    return pairs
+
+
+def _glyph(canvas: Canvas, cell: OutcomeCell) -> str:
+    if cell.shade is Shade.IDLE:
+        return "▁" if canvas.mode.coloured else "·"
+    if cell.shade in _FAILURES and not canvas.mode.coloured:
+        return _MONOCHROME_GLYPHS[Shade.WRONG if cell.has_wrong else cell.shade]
+    return _BLOCKS[cell.quarters]
+
+
+def _colour(palette: Palette, shade: Shade) -> str:
+    match shade:
+        case Shade.IDLE:
+            return palette.faint
+        case Shade.SERVED:
+            return palette.ok_fill
+        case Shade.LATE:
+            return palette.late_fill
+        case Shade.REFUSED:
+            return palette.unanswered
+        case Shade.WRONG:
+            return palette.wrong
 
 
 @lru_cache(16)
-def _column_seconds(axis: TimeAxis) -> tuple[slice, ...]:
-    """Return the seconds that each column adds up. If a second spans several, each uses the one at its middle."""
-    if axis.duration <= axis.columns * SECOND_US:
-        return tuple(slice(second, second + 1) for second in map(axis.second_at, range(axis.left, axis.right)))
-    columns = range(axis.left, axis.right)
-    return tuple(slice(axis.time_at(x) // SECOND_US, axis.time_at(x + 1) // SECOND_US) for x in columns)
+def _column_starts(axis: TimeAxis) -> tuple[int, ...]:
+    """Return the first instant of each column, so that an outcome is in the same column as a fault of its time."""
+    return tuple(-(-number * axis.duration // axis.columns) for number in range(axis.columns + 1))

@@ -3,7 +3,7 @@
 ◆◆         ··········╱ cut n1 ╲╱╲▼╲╱╲╱╲╱╲    a lane for each fault
 seats left 60▇▇▇48▆▆▆35▄▄▄21▃▃▃9▁┃▁-3▁▁▁▁    if the workload has seats
 n1         ♛━━━━━━━━━━━━━━━━━━━━━≠━━○────    on a tall screen; thick where customers were answered
-requests   ██████████████████████┃▅▅▅████
+requests   ▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂┃▆▆▆▂▂▂▂
            0:00──────0:05────────┃0:11.2─
 """
 
@@ -15,7 +15,7 @@ from capgame.render.text import clip
 from capgame.render.timeline.axis import TimeAxis, draw_axis, draw_cursor
 from capgame.render.timeline.faults import FaultBar, bar_columns, draw_fault_lane
 from capgame.render.timeline.load import draw_load_lane, steps_until
-from capgame.render.timeline.outcomes import draw_outcome_lane
+from capgame.render.timeline.outcomes import draw_outcome_lane, outcome_cells
 from capgame.values.units import SECOND_US
 from capgame.views.puzzles.timeline import LANE_SAMPLE_US, LaneState, MachineLane
 from capgame.views.puzzles.view import PuzzleView
@@ -54,7 +54,7 @@ def draw_puzzle_timeline(canvas: Canvas, view: PuzzleView, *, tall: bool) -> int
                 canvas.put(axis.column(view.wrong_at), y, "≠", palette.wrong, bold=True)
             y += 1
     canvas.put(0, y, tr("puzzles.lane-requests"), palette.muted)
-    draw_outcome_lane(canvas, range(y, y + 1), axis, timeline.seconds, view.duration)
+    draw_outcome_lane(canvas, y, axis, outcome_cells(axis, timeline.outcomes, view.duration))
     draw_axis(canvas, y + 1, axis, [view.cursor], [cursor_x])
     draw_cursor(canvas, cursor_x, (y, y + 1))
     if view.wrong_at is not None:
@@ -67,7 +67,8 @@ def _draw_faults(canvas: Canvas, axis: TimeAxis, view: PuzzleView, most: int) ->
     cursor_x = axis.column(view.cursor)
     if not view.tracks:
         canvas.put(0, 0, tr("screens.faults"), canvas.palette.muted)
-        draw_fault_lane(canvas, 0, axis, (), cursor_x)
+        canvas.put(axis.left, 0, "·" * (axis.columns + 1), canvas.palette.faint)
+        draw_fault_lane(canvas, 0, axis, (), cursor_x, "▼")
         return 1
     selected = next((index for index, fault in enumerate(view.tracks) if fault.chosen), 0)
     first = max(0, min(selected - most // 2, len(view.tracks) - most))
@@ -75,7 +76,8 @@ def _draw_faults(canvas: Canvas, axis: TimeAxis, view: PuzzleView, most: int) ->
     for y, fault in enumerate(shown):
         columns, index = bar_columns(axis, fault.begins, fault.ends), str(first + y)
         canvas.put(0, y, format_price(fault.price), canvas.palette.unanswered, meta=("fault", index))
-        bar = FaultBar((fault.label,) * 3, columns, selected=fault.chosen, target=("fault", index))
+        bar = FaultBar((fault.label,), columns, selected=fault.chosen, target=("fault", index))
+        canvas.put(axis.left, y, "·" * (axis.columns + 1), canvas.palette.faint)
         draw_fault_lane(canvas, y, axis, [bar], cursor_x, "┃" if y else "▼")
         if len(columns) > 1:
             canvas.set_click_target(Rect(columns[-1], y, 1, 1), ("end", index))

@@ -10,9 +10,9 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.render.canvas import Canvas, Span
 from capgame.render.text import clip
-from capgame.render.timeline.axis import draw_axis, screen_axis
-from capgame.render.timeline.faults import draw_fault_lane, span_bar
-from capgame.render.timeline.forecast import NAME_WIDTH_MAX
+from capgame.render.timeline.axis import TimeAxis, draw_axis, screen_axis
+from capgame.render.timeline.chart import NAME_WIDTH_MAX
+from capgame.render.timeline.faults import FAULT_GLYPHS, FaultBar, bar_columns, draw_fault_lane
 from capgame.render.timeline.load import draw_load_lane, peak_of, steps_until
 from capgame.sim.nemesis.descriptions import fault_label, fault_tag
 from capgame.values.units import format_clock, format_rate
@@ -44,12 +44,17 @@ def draw_script(canvas: Canvas, y: int, level: Level, at: int) -> int:
     lanes = _assign_lanes(level)
     for lane in lanes[:MAX_FAULT_LANES]:
         y += 1
-        bars = [span_bar(axis, span)._replace(target=("fault", str(index))) for index, span in lane]
-        draw_fault_lane(canvas, y, axis, bars, axis.column(at), "┃")
+        canvas.put(axis.left, y, "·" * (axis.columns + 1), canvas.palette.faint)
+        draw_fault_lane(canvas, y, axis, [_bar(axis, span, index) for index, span in lane], axis.column(at))
     if hidden := sum(map(len, lanes[MAX_FAULT_LANES:])):
         canvas.put_right(axis.right, y, Span(" " + tr("screens.and-more", count=hidden), muted))
     draw_axis(canvas, y + 1, axis, clickable=True)
     return y + 2
+
+
+def _bar(axis: TimeAxis, span: FaultSpan, index: int) -> FaultBar:
+    columns = bar_columns(axis, span.begins, span.ends)
+    return FaultBar((span.label,), columns, FAULT_GLYPHS[span.kind], span.tag, target=("fault", str(index)))
 
 
 def _assign_lanes(level: Level) -> list[list[tuple[int, FaultSpan]]]:

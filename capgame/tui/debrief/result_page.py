@@ -34,9 +34,9 @@ class ResultPage:
         self._marked: list[ItemView] = []
 
     def compose(self) -> ComposeResult:
-        yield from (self._verdict, self._account, self._rows, self._next_step)
+        yield from (self._verdict, self._account, self._timeline)
         yield Group(id="gap")
-        yield from (self._timeline, self._remarks)
+        yield from (self._rows, self._next_step, self._remarks)
 
     def show(
         self,

@@ -9,21 +9,28 @@ from capgame.levels.level import Level
 from capgame.playground import fault_list
 from capgame.playground.fault_list import raw_faults, replace_fault
 from capgame.playground.message_edits import is_ambiguous
-from capgame.render.state import PlannedFault
 from capgame.sim.nemesis.descriptions import fault_label, fault_tag
 from capgame.sim.nemesis.faults import Fault
 from capgame.sim.nemesis.kinds import FAULTS
 from capgame.tui.shift.markers import MARKER_SUGGESTIONS
 from capgame.values.units import SECOND_US, format_clock, format_duration
 from capgame.views.shift.view import Headline
+from capgame.views.timeline.places import fault_places
+from capgame.views.timeline.view import PlannedFault
+from capgame.views.wording.cuts import FaultStart
 
 
 def timeline_faults(level: Level, selected: int | None) -> tuple[PlannedFault, ...]:
     """Return the level's faults for the timeline, in file order."""
-    return tuple(
-        PlannedFault(fault_label(fault), fault.at, _end_time_us(fault), index == selected, fault_tag(fault))
-        for index, fault in enumerate(level.faults)
-    )
+    topology = level.cluster.topology
+    planned = []
+    for index, fault in enumerate(level.faults):
+        label = fault_label(fault)
+        places = fault_places(FaultStart(fault, fault.target, topology.nodes[0]), topology, label)
+        ends = _end_time_us(fault)
+        is_selected = index == selected
+        planned.append(PlannedFault(label, fault.at, ends, is_selected, fault_tag(fault), fault.spec.drawn_as, places))
+    return tuple(planned)
 
 
 def _end_time_us(fault: Fault) -> int | None:

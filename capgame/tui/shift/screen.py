@@ -41,6 +41,7 @@ from capgame.levels.nights import hides_cause
 from capgame.render.actions import CLEAR_PLAN, HINT, INSPECT, PAGER, RETRY, RUN_PLAN, SKIP, STEP
 from capgame.render.canvas import ClickTarget
 from capgame.render.timeline.axis import marker_time
+from capgame.render.timeline.shift import shift_axis
 from capgame.sim.moves import VERBS
 from capgame.sim.moves.plan import MovePlan
 from capgame.tui.engine.abilities import RunAbility
@@ -696,7 +697,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             await self.drag_marker(index, 0, drops=False)
 
     def _time_under(self, event: events.MouseEvent) -> int:
-        return marker_time(self.view.duration, self.size.width, event.screen_x)
+        return marker_time(shift_axis(self.view, self.size.width), event.screen_x)
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
         """Drag the marker that is held, or preview the candidate under the pointer."""

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 
 from capgame.game.session import Session
 from capgame.render.animation import Animator
-from capgame.render.state import PlannedFault
 from capgame.tui.preferences.keys import KeyHints
 from capgame.views.shift.view import Headline, ShiftView
+from capgame.views.timeline.view import PlannedFault
 
 INSPECT_DRAWER, PAGER_DRAWER = "inspect", "pager"
 

@@ -29,7 +29,7 @@ from capgame.render.actions import DETAILS, GO_ON, SHARE
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.text import pad
-from capgame.render.week.night_chart import draw_night_chart
+from capgame.render.timeline.shift import draw_timeline
 from capgame.render.week.top_bar import draw_night_top_bar
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.in_process import run_in_thread
@@ -455,7 +455,7 @@ class DayScreen(WidgetScreen):
         if self._shows_dawn and (last_night := self._last_night):
             max_causes = MAX_LEADING_ITEMS if self.is_tall else MAX_CAUSES_IF_SHORT
             yield from compose_dawn(week, record, self._findings, self._rival, max_causes=max_causes)
-            yield Drawing(lambda canvas: draw_night_chart(canvas, last_night, self.render_state()), id="timeline")
+            yield Drawing(lambda canvas: draw_timeline(canvas, last_night, self.render_state()), id="timeline")
         elif week.over:
             yield Text(describe_end(week), classes="section")
             yield from compose_standings(week, self._policies, self._rival)

@@ -8,17 +8,19 @@ from itertools import chain, product
 
 from capgame.game.config import RunConfig, build_geography
 from capgame.game.placement import resolve_design
-from capgame.i18n import join_sentences, tr
+from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.layouts import with_layout
 from capgame.levels.level import Level
 from capgame.levels.placement import PLACE, Placement
 from capgame.sim.cluster import client_endpoint
 from capgame.sim.geography import Geography, replicas_by_distance
+from capgame.sim.nemesis.faults import Fault
 from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.views.briefing.details import LoadStep, RegionPlan
 from capgame.views.briefing.fault_scenes import Damage, FaultScene, find_damage
 from capgame.views.region_links import RegionLink, calm_links
+from capgame.views.wording.cuts import FaultStart, timeline_labels
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,12 +177,19 @@ def _describe_scene(scene: FaultScene, topology: Topology, target: str, *, is_le
     notes = [] if scene.is_certain else [tr("placement.uncertain")]
     if not find_damage(scene.faults[:1], topology, target).is_complete:
         notes.append(tr("placement.target-unknown"))
-    elif not damage.is_complete:
-        notes.append(tr("placement.earlier-unknown"))
-    elif not (damage.marks or damage.cut or damage.degraded):
+    elif damage.is_complete and not (damage.marks or damage.cut or damage.degraded):
         notes.append(tr("placement.hits-no-machine"))
     elif scene.follows_leader:
         notes.append(tr("placement.hits-first-node" if is_leaderless else "placement.hits-leader", node=target))
     if len(scene.faults) > 1:
-        notes.append(tr("placement.with-others", count=len(scene.faults) - 1))
+        notes.append(tr("placement.with-others", faults=_list_faults(scene.faults[1:], topology, target)))
     return join_sentences(scene.coming.sentence, *notes)
+
+
+def _list_faults(faults: Sequence[Fault], topology: Topology, target: str) -> str:
+    """Name the faults, and mark those whose machine is not known yet."""
+    labels = timeline_labels([FaultStart(fault, fault.target, target) for fault in faults], topology)
+    for index, fault in enumerate(faults):
+        if not find_damage([fault], topology, target).is_complete:
+            labels[index] = tr("placement.not-drawn", fault=labels[index])
+    return join_names(labels, "")

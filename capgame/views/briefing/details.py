@@ -160,7 +160,7 @@ def changing_crowds(brief: BriefingView) -> ForecastView:
         if len({step.most for step in region.load}) > 1 and all(step.least == step.most for step in region.load):
             periods = zip(region.load, [*(step.at for step in region.load[1:]), brief.duration], strict=True)
             crowds.append((region.name, tuple(CrowdStep(step.at, end, step.least, step.most) for step, end in periods)))
-    return ForecastView(brief.duration, (), tuple(crowds), "")
+    return ForecastView(brief.duration, (), tuple(crowds), "", regions=tuple(region.name for region in brief.regions))
 
 
 def _load_steps(level: Level, group: str) -> tuple[LoadStep, ...]:

@@ -1,4 +1,4 @@
-"""How a night ended, as one picture of the closed ledger, and what the customers got meanwhile."""
+"""How a night ended, as one picture of the closed ledger."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from typing import NamedTuple
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.ledger.entries import UpdateState
-from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.sim.workloads.copies.reader import PictureKind
@@ -29,31 +28,14 @@ _STANDINGS = {  # in the picture's order
 _NOTABLE_MARKS = (*HARM_MARKS, *(standing.mark for standing in _STANDINGS.values()))
 
 
-class RegionOutcome(NamedTuple):
-    """What became of one region's requests. As on the meters, an answer can be both late and wrong."""
-
-    name: str
-    served: int
-    late: int
-    failed: int
-    wrong: int
-    requests: int
-
-
 class Outcome(NamedTuple):
     picture: CopyPicture
-    regions: tuple[RegionOutcome, ...]
     has_harmed_data: bool  # updates were lost, oversold or recovered
     allowed_stale_reads: int | None = None  # of all products; None if the level allows none
 
-    @property
-    def all_regions(self) -> RegionOutcome:
-        _, *counts = zip(*self.regions, strict=True)
-        return RegionOutcome("", *map(sum, counts))
-
 
 def read_outcome(service: Service) -> Outcome:
-    """Return a settled product's final data, and how each region's requests ended.
+    """Return a settled product's final data.
 
     It needs the service, because a result has the ledger's totals, but not the data.
     """
@@ -62,7 +44,7 @@ def read_outcome(service: Service) -> Outcome:
         picture = picture._replace(values=(tr("unit.stock", count=limit.size * len(stored_keys(service))),))
         picture = picture._replace(counts=tuple(_at_the_end(service, count) for count in picture.counts))
     has_harmed_data = any(count.mark in _NOTABLE_MARKS for count in picture.counts)
-    return Outcome(picture, region_outcomes(service), has_harmed_data)
+    return Outcome(picture, has_harmed_data)
 
 
 def _at_the_end(service: Service, count: Count) -> Count:
@@ -71,31 +53,6 @@ def _at_the_end(service: Service, count: Count) -> Count:
     if count.mark is not Mark.OVER or count.number == charged:
         return count
     return count._replace(label=tr("copies.count-over-at-end", figure=count.figure))
-
-
-def region_outcomes(service: Service) -> tuple[RegionOutcome, ...]:
-    """Count the served, late, failed and wrong requests of each region that sent any, in the map's order."""
-    wrong = {charge.anomaly.operations[0] for charge in service.judge.charges if charge.price}
-    counts = {region.name: Counter[ResponseStatus | None]() for region in service.level.cluster.regions}
-    for op in service.judge.offered:
-        count = counts.setdefault(op.group, Counter())
-        if op.id in wrong:
-            count[None] += 1
-        if op.id not in wrong or not op.in_time:
-            count[response_status(op)] += 1
-    requests = Counter(op.group for op in service.judge.offered)
-    return tuple(
-        RegionOutcome(
-            name,
-            served=count[ResponseStatus.IN_TIME],
-            late=count[ResponseStatus.LATE],
-            failed=count[ResponseStatus.REFUSED] + count[ResponseStatus.UNANSWERED],
-            wrong=count[None],
-            requests=requests[name],
-        )
-        for name, count in counts.items()
-        if count
-    )
 
 
 def final_picture(service: Service) -> CopyPicture:

@@ -6,19 +6,17 @@ thresholds, faults and lesson. Shares are in ppm, and times in microseconds from
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from capgame.analyses.account.items import Account
 from capgame.analyses.correctness import CorrectnessUsage
-from capgame.game.config import build_topology, find_offer
+from capgame.game.config import find_offer
 from capgame.game.results.schema import (
     RunResult,
     SloResult,
-    TimelineRow,
     UptimeResult,
-    product_results,
     standing_counts,
 )
 from capgame.game.runs import ScoredRun
@@ -30,10 +28,6 @@ from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed
 from capgame.levels.offer_names import display_order, offer_names_by_product
 from capgame.levels.sections.offers import Offer
-from capgame.sim.moves import MoveKind
-from capgame.sim.nemesis.descriptions import fault_tag
-from capgame.sim.nemesis.faults import Fault
-from capgame.sim.nemesis.partitions.parser import parse_machines
 from capgame.values.units import WHOLE_PPM
 from capgame.views.account.items import ItemView
 from capgame.views.briefing.cards import find_matching_offer
@@ -46,8 +40,9 @@ from capgame.views.debrief.ending import (
 )
 from capgame.views.debrief.lesson import LessonView, lesson_view
 from capgame.views.debrief.notes import count_harms, describe_hidden_costs, illustrate_item, result_items
-from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
-from capgame.views.wording.cuts import FaultStart, timeline_labels
+from capgame.views.shift.view import MoveMark
+from capgame.views.timeline.finished import result_timeline
+from capgame.views.timeline.view import TimelineView
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,8 +153,7 @@ class DebriefView:
     hidden_costs: str
     lesson: LessonView
     duration: int
-    seconds: tuple[SecondView, ...]
-    faults: tuple[FaultSpan, ...]
+    timeline: TimelineView  # of all products together
     moves: tuple[MoveMark, ...]  # completed moves only
     offers: tuple[OfferView, ...]
     hints: tuple[str, ...]
@@ -238,8 +232,7 @@ def debrief_view(
         hidden_costs=describe_hidden_costs(run),
         lesson=lesson_view(run, luck, account.omission),
         duration=level.duration_us,
-        seconds=_seconds_of_all_products(result),
-        faults=_fault_spans(run),
+        timeline=result_timeline(run),
         moves=tuple(MoveMark(move.at_us, move.text, True) for move in result.moves_done),
         offers=offers,
         hints=tuple(map(tr_prose, level.hints)),
@@ -302,55 +295,6 @@ def _availability_bounds(uptime: UptimeResult) -> tuple[tuple[str, int], ...]:
         for bound, share in bounds.items()
         if share is not None and share > served
     )
-
-
-def _seconds_of_all_products(result: RunResult) -> tuple[SecondView, ...]:
-    timelines = [part.timeline for part in product_results(result).values()]
-    return tuple(map(_second_view, zip(*timelines, strict=False)))
-
-
-def _second_view(rows: Sequence[TimelineRow]) -> SecondView:
-    """Split one second's rows into disjoint counts. In the result, wrong answers are included in `in_time`."""
-    offered = sum(row.offered for row in rows)
-    in_time = sum(row.in_time for row in rows)
-    late = sum(row.late for row in rows)
-    wrong = sum(row.wrong - row.waived for row in rows)
-    return SecondView(offered, max(0, in_time - wrong), late, max(0, offered - in_time - late), wrong)
-
-
-def _fault_spans(run: ScoredRun) -> tuple[FaultSpan, ...]:
-    topology = build_topology(run.level)
-    # A result doesn't record who led when, so a tie between two sides goes to the first node's.
-    starts = [FaultStart(fault, fault.target, topology.nodes[0]) for fault in run.level.effective_faults]
-    named = zip(run.level.effective_faults, timeline_labels(starts, topology), strict=True)
-    spans = [
-        FaultSpan(name, fault.spec.drawn_as, fault.at, _fault_end_us(fault, run), fault_tag(fault))
-        for fault, name in named
-    ]
-    return tuple(sorted(spans, key=lambda span: span.begins))
-
-
-def _fault_end_us(fault: Fault, run: ScoredRun) -> int | None:
-    if not fault.spec.lasts:
-        return fault.at
-    ends = (None if fault.for_us is None else fault.at + fault.for_us, _clocks_reset_us(fault, run))
-    return min((at for at in ends if at is not None), default=None)
-
-
-def _clocks_reset_us(fault: Fault, run: ScoredRun) -> int | None:
-    """Return when the last clock that the fault made jump was reset; None if one never was, or for other faults."""
-    if not fault.is_a_jump:
-        return None
-    set_at: dict[str, int] = {}
-    for played in run.result.moves_done:
-        move = played.move
-        if move.verb == MoveKind.CLOCK and (due := played.at_us + move.row.takes_us) >= fault.at:
-            set_at.setdefault(move.args[0], due)
-    # A target such as `leader` is never resolved here, because the result does not record which node it was.
-    regions = build_topology(run.level).regions
-    named = parse_machines(fault.target, fault.word)
-    nodes = [node for name in named for node in regions.get(name.text, (name.text,))]
-    return max(set_at[node] for node in nodes) if nodes and set_at.keys() >= {*nodes} else None
 
 
 def _to_ppm(share: float) -> int:

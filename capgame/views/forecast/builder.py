@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.config import build_topology
-from capgame.i18n import Wording, current_wording, join_names, punctuate, region_name, tr
+from capgame.i18n import Wording, current_wording, join_names, punctuate, tr
 from capgame.levels.forecast import AnnouncedFault, FaultSchedule, Forecast
 from capgame.levels.level import Level
 from capgame.levels.told import Knowledge, player_knowledge
@@ -22,7 +22,7 @@ from capgame.values.units import WHOLE_PPM
 from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.timeline.places import fault_places, possible_places
 from capgame.views.timeline.view import FaultPlace
-from capgame.views.wording.cuts import FaultStart, name_sides, timeline_labels
+from capgame.views.wording.cuts import FaultStart, timeline_labels
 
 
 def forecast_view(level: Level, now: int, seen_us: int = 0) -> ForecastView | None:
@@ -54,21 +54,19 @@ def coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
     first = fault.variants[0]
     if not first.target:
         tag = fault_tag(first)
-        return ComingFault(
-            (tag,) * 3, fault.begins, fault.ends, fault.certain, word=first.word, kind=first.spec.drawn_as
-        )
-    by_length = zip(*(_labels(variant, topology) for variant in fault.variants), strict=True)
-    labels = [join_names(list(dict.fromkeys(names)), "or") for names in by_length]
-    full, brief, tag = (label if fault.certain else punctuate("{}?", label) for label in labels)
+        return ComingFault(tag, tag, fault.begins, fault.ends, fault.certain, word=first.word, kind=first.spec.drawn_as)
+    name = join_names(list(dict.fromkeys(_label(variant, topology) for variant in fault.variants)), "or")
+    label, tag = (text if fault.certain else punctuate("{}?", text) for text in (name, fault_tag(first)))
     is_between_replicas = any(_is_between_replicas(variant, topology) for variant in fault.variants)
     return ComingFault(
-        (full, brief, tag),
+        label,
+        tag,
         fault.begins,
         fault.ends,
         fault.certain,
         is_between_replicas,
         word=first.word,
-        name=labels[0],
+        name=name,
         flaps=all(variant.flap for variant in fault.variants),
         kind=first.spec.drawn_as,
         places=possible_places([_places(variant, topology) for variant in fault.variants]),
@@ -97,26 +95,13 @@ def _spares_customers(cut: SymmetricCut, topology: Topology) -> bool:
     return not any(end.startswith(CLIENT_PREFIX) for side in expand_sides(cut, topology) for end in side)
 
 
-def _labels(fault: Fault, topology: Topology) -> tuple[str, str, str]:
-    """Return three labels for an announced fault, longest first.
-
-    Even the shortest label of a cut says whether customers can cross it, because the response depends on that.
-    """
-    start = FaultStart(fault, fault.target, "")
-    full = timeline_labels([start], topology)[0]
-    if topology.has_placement and fault.spec.stops and fault.target in topology.regions:
-        return full, full, f"{region_name(fault.target)}↓"  # a design depends on which region it is
+def _label(fault: Fault, topology: Topology) -> str:
+    """The label of a cut says whether customers can cross it, because the response depends on that."""
+    label = timeline_labels([FaultStart(fault, fault.target, "")], topology)[0]
     cut = parse_cut(fault.target) if fault.cuts_links else None
-    if not isinstance(cut, SymmetricCut) or has_placeholders(cut):
-        return full, full, fault_tag(fault)
-    sides, splits_all = name_sides(start, topology), _splits_all(cut, topology)
-    if _spares_customers(cut, topology):
-        full = tr("forecast.customers-cross", cut=full)
-        if splits_all:
-            return full, tr("forecast.replicas-only"), tr("forecast.replicas")
-    if sides is not None:
-        return full, tr("forecast.cut-off", side=sides.apart), sides.apart
-    return full, tr("forecast.all-apart") if splits_all else full, fault_tag(fault)
+    if isinstance(cut, SymmetricCut) and not has_placeholders(cut) and _spares_customers(cut, topology):
+        return tr("forecast.customers-cross", cut=label)
+    return label
 
 
 def _describe_demand(level: Level, forecast: Forecast) -> str:
@@ -126,7 +111,7 @@ def _describe_demand(level: Level, forecast: Forecast) -> str:
     if share_ppm := shares.get("reserve"):
         seats = workload.parameters["seats"] * (workload.parameters.get("events") or 1)
         return tr("forecast.for-seats", customers=_format_counts(requests, share_ppm), seats=seats)
-    return tr("forecast.requests", requests=_format_counts(requests, WHOLE_PPM))
+    return ""
 
 
 def _format_counts(counts: tuple[int, int], share_ppm: int) -> str:

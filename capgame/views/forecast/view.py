@@ -14,20 +14,21 @@ from capgame.views.timeline.view import FaultPlace
 
 @dataclass(frozen=True, slots=True)
 class ComingFault:
-    labels: tuple[str, str, str]  # longest first
+    label: str
+    tag: str  # only its kind
     begins: TimeRange
     ends: TimeRange | None  # None if the end is not announced
     certain: bool
     is_between_replicas: bool = False
     word: str = ""  # its kind
-    name: str = ""  # the longest label, without the mark of a fault that may not come
+    name: str = ""  # the label, without the mark of a fault that may not come
     flaps: bool = False
     kind: FaultStyle = FaultStyle.WARNING
     places: tuple[FaultPlace, ...] = ()  # the regions that it may hit
 
     @property
     def sentence(self) -> str:
-        name = self.name or self.labels[0]
+        name = self.name or self.label
         fault = tr("forecast.on-and-off", fault=name) if self.flaps else name
         if not self.certain:
             fault = tr("forecast.maybe", fault=fault)
@@ -42,8 +43,8 @@ class ForecastView:
     duration: int
     faults: tuple[ComingFault, ...]
     crowds: tuple[tuple[str, tuple[CrowdStep, ...]], ...]  # by region
-    demand: str  # "about 640 customers for 450 seats"; empty unless the whole shift's crowds are announced
-    legend: str = ""  # explains a short label
+    demand: str  # "about 640 customers for 450 seats"; empty unless there are seats and all crowds are announced
+    legend: str = ""  # explains the cuts that spare customers
     is_only_told: bool = False  # the level has no `forecast`, so the screen makes no room for one
     is_selectable: bool = False  # a click on a fault draws it on the map
     selected: int | None = None  # the index of that fault

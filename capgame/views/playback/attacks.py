@@ -33,8 +33,8 @@ from capgame.values.units import SECOND_US
 from capgame.views.playback.cases.story import summarize_anomaly
 from capgame.views.puzzles.timeline import LANE_SAMPLE_US, AttackTimeline, LaneState, MachineLane
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.timeline import second_views
 from capgame.views.shift.view import ShiftView
+from capgame.views.timeline.view import add_outcomes
 
 
 @gc.gc_paused()
@@ -47,7 +47,8 @@ def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackO
     states = _run_and_sample(rerun, until)
     operations = session.service.judge.history.operations
     lanes = _machine_lanes(states, operations, until)
-    timeline = AttackTimeline(lanes, seconds=second_views(session, until), seats_left=_seats_left(session))
+    outcomes = add_outcomes([session.judge.meters.outcomes.times(group) for group in session.clients])
+    timeline = AttackTimeline(lanes, outcomes=outcomes, seats_left=_seats_left(session))
     if violation is not None and 0 < violation.operation <= len(operations):
         culprit = operations[violation.operation - 1]
         return timeline._replace(faulty_node=culprit.node or "")

@@ -5,8 +5,8 @@ from __future__ import annotations
 from enum import Enum, auto
 from typing import NamedTuple
 
+from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.values.units import SECOND_US
-from capgame.views.shift.view import SecondView
 
 LANE_SAMPLE_US = SECOND_US // 4  # interval between samples of the machines' states
 
@@ -37,5 +37,5 @@ class AttackTimeline(NamedTuple):
     # Requests whose deadline has passed. Counted only if there was no violation.
     asked: int = 0
     served: int = 0  # how many of those were served in time
-    seconds: tuple[SecondView, ...] = ()
+    outcomes: OutcomeTimes = OutcomeTimes()
     seats_left: tuple[int, ...] = ()  # at the start of each second, if seats are sold

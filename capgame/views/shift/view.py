@@ -6,7 +6,7 @@ timeline. Times and durations are virtual microseconds, and shares are ppm.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 from itertools import combinations
@@ -301,7 +301,7 @@ class PagerLine(NamedTuple):
 
 
 class SecondView(NamedTuple):
-    """One second of the timeline: its operations, by invocation time, counted by outcome."""
+    """The operations that were first sent in one second, counted by outcome."""
 
     offered: int
     ok: int
@@ -321,28 +321,6 @@ class FaultSpan(NamedTuple):
     claims: tuple[Claim, ...] = ()
     places: tuple[FaultPlace, ...] = ()  # the regions that it hits
     never_ends: bool = False  # the shift is over, and the fault lasted to its end
-
-
-MAJOR_FAULT_KINDS = ("cut", "crash", "pause")
-MINOR_FAULT_KINDS = ("link", "slow", "load")
-LABEL_SPACING_US = 5_000_000  # a minor fault this soon after a major one would cover its label
-
-
-def fit_faults_in_one_lane(faults: Sequence[FaultSpan], duration: int) -> list[FaultSpan]:
-    """Clip each minor fault that begins soon after a major one, so that it appears only once that one has ended."""
-    visible = []
-    for fault in faults:
-        just_before = (
-            major
-            for major in faults
-            if major.kind in MAJOR_FAULT_KINDS and 0 < fault.begins - major.begins < LABEL_SPACING_US
-        )
-        covered = max((major.ends or duration for major in just_before if fault.kind in MINOR_FAULT_KINDS), default=0)
-        if covered <= fault.begins:
-            visible.append(fault)
-        elif covered < (fault.ends or duration):
-            visible.append(fault._replace(begins=covered))
-    return visible
 
 
 class MoveMark(NamedTuple):

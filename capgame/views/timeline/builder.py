@@ -15,14 +15,16 @@ from capgame.sim.nemesis.variation import TimeRange
 from capgame.views.claims import FaultActive
 from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.shift.view import FaultSpan, ShiftView
-from capgame.views.timeline.view import FaultPlace, TimelineFault, TimelineRow, TimelineView
+from capgame.views.timeline.view import FaultPlace, PlannedFault, TimelineFault, TimelineRow, TimelineView
 
 # A whole fault, and the regions in whose rows it stands.
 type PlacedFault = tuple[TimelineFault, Sequence[FaultPlace]]
 
 
-def shift_timeline(view: ShiftView) -> TimelineView:
-    """Return the timeline of a shift so far, and what is announced of the rest."""
+def shift_timeline(view: ShiftView, script: Sequence[PlannedFault] = ()) -> TimelineView:
+    """Return the timeline of a shift so far, and what is announced of the rest, or else the playground's `script`."""
+    if script:
+        return build_timeline(view.duration, view.now, view.timeline_rows, _scripted_faults(view, script))
     crowds = dict(view.forecast.crowds) if view.forecast else {}
     rows = (replace(row, crowd=crowds.get(row.region, ())) for row in view.timeline_rows)
     announced = view.forecast.faults if view.forecast else ()
@@ -83,8 +85,8 @@ def _in_place(fault: TimelineFault, place: FaultPlace) -> TimelineFault:
 def _announced(coming: ComingFault, duration: int) -> TimelineFault:
     return TimelineFault(
         kind=coming.kind,
-        labels=coming.labels,
-        description=coming.labels[0],
+        labels=(coming.label, coming.label, coming.tag),
+        description=coming.label,
         begins=coming.begins,
         ends=coming.ends,
         has_begun=False,
@@ -112,12 +114,38 @@ def _known_faults(view: ShiftView, announced: Sequence[ComingFault]) -> Iterator
     yield from map(place_span, spans)
 
 
+def _scripted_faults(view: ShiftView, script: Sequence[PlannedFault]) -> Iterator[PlacedFault]:
+    """Yield the faults that have begun, with their places in the script, and those that are to come or selected."""
+    spans = [span for span in view.faults if span.kind != FaultStyle.WARNING]
+    for index, planned in enumerate(script):
+        span = _span_of_planned(planned, spans)
+        if span is not None:
+            spans.remove(span)
+        elif planned.begins <= view.now and not planned.selected:
+            continue  # it hit nothing, or its message has not come
+        fault, places = place_span(span or FaultSpan(planned.label, planned.kind, planned.begins, None, planned.tag))
+        if fault.ends is None:
+            ends = view.duration if planned.ends is None else planned.ends
+            fault = fault._replace(ends=TimeRange(ends, ends), never_ends=planned.ends is None)
+        fault = fault._replace(has_begun=planned.begins <= view.now, index=index, is_selected=planned.selected)
+        yield fault, planned.places if span is None else places
+    yield from map(place_span, spans)
+
+
+def _span_of_planned(planned: PlannedFault, spans: Sequence[FaultSpan]) -> FaultSpan | None:
+    """Return the span of a scripted fault. One on a message begins later than scripted, when that message comes."""
+    alike = [span for span in spans if span.kind == planned.kind and span.begins >= planned.begins]
+    timely = [span for span in alike if span.begins == planned.begins]
+    named = [span for span in alike if span.label == planned.label and span.kind == FaultStyle.LINK]
+    return next(iter(timely + named), None)
+
+
 def _span_of(fault: ComingFault, spans: Sequence[FaultSpan], now: int) -> FaultSpan | None:
     """Return the unfinished span that an announcement is about. In a range of times, it must have the name too."""
     earliest = fault.begins.low
     latest = fault.begins.high
     timely = [span for span in spans if earliest <= span.begins <= latest and (span.ends is None or span.ends > now)]
-    named = [span for span in timely if span.label in fault.labels[0]]
+    named = [span for span in timely if span.label in fault.label]
     named += [span for span in timely if fault.word in _words(span)]
     return next(iter(named + timely if earliest == latest else named), None)
 

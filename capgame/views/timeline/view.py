@@ -51,6 +51,18 @@ class TimelineFault(NamedTuple):
     is_selected: bool = False
 
 
+class PlannedFault(NamedTuple):
+    """A fault in the playground's script, whether or not it has started."""
+
+    label: str
+    begins: int
+    ends: int | None  # None if it lasts to the end of the shift
+    selected: bool  # the keys for moving and deleting apply to this fault
+    tag: str = ""  # a short form of the label
+    kind: FaultStyle = FaultStyle.CUT
+    places: tuple[FaultPlace, ...] = ()
+
+
 @dataclass(frozen=True, slots=True)
 class TimelineRow:
     region: str
@@ -59,6 +71,7 @@ class TimelineRow:
     hidden_since: int | None = None  # the region has been out of sight since then, so its outcomes stop there
     crowd: tuple[CrowdStep, ...] = ()  # its announced request rates
     median_us: int | None = None  # its customers' median answer time; only after the shift
+    title: str = ""  # in place of the region's name, if the row pools several
 
     @property
     def totals(self) -> OutcomeCounts:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from capgame.render.timeline.axis import marker_time, screen_axis
+from capgame.render.timeline.axis import TimeAxis, marker_time
 from capgame.sim.moves import Attention, parse_move
 from capgame.sim.moves.plan import MovePlan, flags_after
 from capgame.tui.shift.draft_time import DraftTime
@@ -69,4 +69,5 @@ def test_a_mistyped_time_is_not_read_as_another(text):
 @pytest.mark.parametrize("seconds", [36, 62, 76, 77])
 def test_a_click_on_the_column_of_a_second_gives_that_second(seconds):
     times = list(range(0, seconds * S, S))
-    assert [marker_time(seconds * S, 80, screen_axis(seconds * S, 80).column(at)) for at in times] == times
+    axis = TimeAxis(7, 77, seconds * S)
+    assert [marker_time(axis, axis.column(at)) for at in times] == times

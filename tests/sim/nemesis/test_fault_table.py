@@ -15,7 +15,7 @@ from capgame.levels.paging import PAGE_DELAY_US, page_calls
 from capgame.render.glyphs import ASCII_SUBSTITUTES
 from capgame.render.timeline.faults import FAULT_GLYPHS
 from capgame.sim.nemesis.descriptions import fault_label, fault_pager_text, fault_tag
-from capgame.sim.nemesis.kinds import COMMON_KEYS, FAULTS, FaultOption, FaultSpec, OptionKind
+from capgame.sim.nemesis.kinds import COMMON_KEYS, FAULTS, FaultOption, FaultSpec, FaultStyle, OptionKind
 from capgame.sim.nemesis.parser import parse_fault
 from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.sim.nemesis.swarm import fault_keyword
@@ -110,7 +110,7 @@ def test_faults_command_shows_the_help_of_one_fault(row: FaultSpec, capsys: pyte
 @every_word
 def test_fault_glyph_has_an_ascii_substitute(row: FaultSpec) -> None:
     mark = FAULT_GLYPHS[row.drawn_as]
-    assert mark == "" or mark in ASCII_SUBSTITUTES
+    assert mark in ASCII_SUBSTITUTES
 
 
 @every_word
@@ -126,7 +126,7 @@ def test_random_nemesis_can_generate_the_fault(row: FaultSpec) -> None:
 
 
 def test_fault_table_uses_exactly_the_defined_glyphs() -> None:
-    assert {row.drawn_as for row in FAULTS.values()} == set(FAULT_GLYPHS)
+    assert {row.drawn_as for row in FAULTS.values()} == set(FAULT_GLYPHS) - {FaultStyle.WARNING}
 
 
 def test_every_kind_has_its_own_key_in_the_playground_unless_a_menu_offers_it() -> None:

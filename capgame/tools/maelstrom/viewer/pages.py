@@ -142,7 +142,8 @@ def _draw_timeline(canvas: Canvas, y: int, view_state: MaelstromViewState) -> No
             )
     axis = screen_axis(end, canvas.width)
     faults = recording.fault_intervals()
-    bars = [FaultBar((str(fault.kind),) * 3, bar_columns(axis, fault.at, until)) for fault, until in faults]
+    bars = [FaultBar((str(fault.kind),), bar_columns(axis, fault.at, until)) for fault, until in faults]
+    canvas.put(axis.left, y + 1, "·" * (axis.columns + 1), palette.faint)
     draw_fault_lane(canvas, y + 1, axis, bars, axis.column(view_state.at), "▲")
     if view_state.finding is not None:
         for index, op in reversed(list(enumerate(view_state.finding.ops[:4]))):
