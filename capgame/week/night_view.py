@@ -9,8 +9,8 @@ from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.i18n import tr
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.view import ShiftView
-from capgame.views.timeline.view import TimelineRow, add_outcomes
+from capgame.views.shift.view import RegionOutcomes, ShiftView
+from capgame.views.timeline.view import add_outcomes
 from capgame.week.lifecycle import Week
 from capgame.week.names import day_name
 from capgame.week.troubles import NIGHT_US, ORDERS, PROFILES, dusk_us
@@ -43,11 +43,11 @@ def as_night_view(view: ShiftView, day: int, *, whole: bool = True) -> ShiftView
     )
 
 
-def _night_row(row: TimelineRow, dusk: int) -> TimelineRow:
+def _night_row(row: RegionOutcomes, dusk: int) -> RegionOutcomes:
     if row.outcomes is None:
         return row
     tonight = (times[bisect_left(times, dusk) :] for times in row.outcomes)
-    return replace(row, outcomes=OutcomeTimes(*(tuple([at - dusk for at in times]) for times in tonight)))
+    return row._replace(outcomes=OutcomeTimes(*(tuple([at - dusk for at in times]) for times in tonight)))
 
 
 def label_boots_as_restarts(view: ShiftView, week: Week) -> ShiftView:
@@ -73,5 +73,5 @@ def last_night_view(week: Week) -> ShiftView:
     rows = []
     for same_region in zip(*(view.timeline_rows for view in views), strict=True):
         outcomes = [row.outcomes for row in same_region if row.outcomes is not None]
-        rows.append(replace(same_region[0], outcomes=add_outcomes(outcomes) if outcomes else None))
+        rows.append(same_region[0]._replace(outcomes=add_outcomes(outcomes) if outcomes else None))
     return replace(views[-1], timeline_rows=tuple(rows))

@@ -10,6 +10,7 @@ from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import CommandLineState, RenderState, RoutePreview, TargetHint
 from capgame.views.copy_picture import CopyPicture, CustomerView, Mark, Part, Scale
+from capgame.views.fault_places import FaultPlace
 from capgame.views.region_links import RegionLink
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.pictures import reported_pictures
@@ -30,13 +31,13 @@ from capgame.views.shift.view import (
     NodeView,
     PagerLine,
     ProductView,
+    RegionOutcomes,
     RegionView,
     ReplicaStatus,
     SecondView,
     ShiftView,
     VerbView,
 )
-from capgame.views.timeline.view import FaultPlace, TimelineRow
 
 S = 1_000_000
 QUIET, BUSY = (2, 1, 1, 2, 3, 2, 1, 2), (30, 34, 38, 43, 40, 38, 41, 43)
@@ -64,7 +65,7 @@ def seconds(*spans: tuple[int, int, int, int, int]) -> tuple[SecondView, ...]:
     )
 
 
-def rows(**regions: tuple[tuple[int, int, int, int, int], ...]) -> tuple[TimelineRow, ...]:
+def rows(**regions: tuple[tuple[int, int, int, int, int], ...]) -> tuple[RegionOutcomes, ...]:
     """Return each region's row, with the requests of its spans (see `seconds`) spread evenly over each second."""
     result = []
     for region, spans in regions.items():
@@ -72,7 +73,7 @@ def rows(**regions: tuple[tuple[int, int, int, int, int], ...]) -> tuple[Timelin
         for number, (_, *counts) in enumerate(seconds(*spans)):
             for outcome, count in zip(times, counts, strict=True):
                 outcome += (number * S + index * S // count for index in range(count))
-        result.append(TimelineRow(region, outcomes=OutcomeTimes(*map(tuple, times))))
+        result.append(RegionOutcomes(region, outcomes=OutcomeTimes(*map(tuple, times))))
     return tuple(result)
 
 

@@ -17,8 +17,8 @@ from capgame.render.timeline.shift import draw_timeline
 from capgame.sim.nemesis.variation import TimeRange
 from capgame.tui.shift.markers import MarkerDrag
 from capgame.views.forecast.view import ComingFault, ForecastView
-from capgame.views.shift.view import FaultSpan
-from capgame.views.timeline.view import PlannedFault, TimelineRow
+from capgame.views.shift.view import FaultSpan, RegionOutcomes
+from capgame.views.timeline.view import PlannedFault
 from tests.render.shift_views import S, first_cut
 
 AXIS = TimeAxis(0, 60, 60 * S)
@@ -40,7 +40,7 @@ def shift_rows(now, spans, begins=(10, 10), ends=(37, 37)):
 def drawn_rows(now, spans, forecast=None, script=()):
     """Return the rows of a level with one region, without their names: its faults, its outcomes and the axis."""
     view = replace(first_cut(), now=now * S, duration=60 * S, faults=spans, moves=(), forecast=forecast)
-    view = replace(view, regions=view.regions[:1], timeline_rows=(TimelineRow("us"),))
+    view = replace(view, regions=view.regions[:1], timeline_rows=(RegionOutcomes("us"),))
     canvas = RenderState().canvas(67, 3)
     draw_timeline(canvas, view, RenderState(script=script))
     return [row[5:].ljust(61) for row in canvas.text().splitlines()]

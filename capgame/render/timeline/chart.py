@@ -48,7 +48,7 @@ class ChartOptions:
     cursor_us: int | None = None
     times: tuple[int, ...] = ()  # to label on the axis, the most important first
     marks: tuple[int, ...] = ()  # the times of moves, to mark on the axis
-    fault_target: str = ""  # the kind of click target of a fault that has an index
+    fault_target: str = ""  # the kind of click target of a fault that has a position
     is_clickable: bool = False  # a click selects its second
 
 
@@ -119,8 +119,8 @@ class _Chart:
         bars = []
         for fault in faults:
             bar = fault_bar(self._axis, fault, self._view.now, self._cursor_us, is_brief=is_brief)
-            if fault.index is not None:
-                bar = bar._replace(target=(self._options.fault_target, str(fault.index)))
+            if fault.position is not None:
+                bar = bar._replace(target=(self._options.fault_target, str(fault.position)))
             if bar.columns:
                 bars.append(bar)
         return tuple(bars)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Callable, Sequence
 
 from capgame.analyses.account.fallbacks import find_fallbacks
 from capgame.game.results.faults import played_fault
 from capgame.game.results.schema import PlayedFault
+from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
 from capgame.sim.nemesis.descriptions import fault_tag
@@ -15,10 +17,9 @@ from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.sim.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import FaultActive
-from capgame.views.shift.view import FaultSpan, SecondView
+from capgame.views.fault_places import FaultPlace, fault_places
+from capgame.views.shift.view import FaultSpan, RegionOutcomes, SecondView
 from capgame.views.shift.visibility import VisibilityFilter, is_group_out_of_sight
-from capgame.views.timeline.places import fault_places
-from capgame.views.timeline.view import FaultPlace, TimelineRow, outcomes_before
 from capgame.views.wording.cuts import FaultStart, timeline_labels
 
 
@@ -30,19 +31,23 @@ def second_views(session: Session, until: int) -> tuple[SecondView, ...]:
     )
 
 
-def outcome_rows(session: Session, visibility: VisibilityFilter, as_of_us: int) -> tuple[TimelineRow, ...]:
+def outcome_rows(session: Session, visibility: VisibilityFilter, as_of_us: int) -> tuple[RegionOutcomes, ...]:
     """Return a row for each region, with its customers' outcomes up to `as_of_us`, or until it went out of sight."""
     log = session.judge.meters.outcomes
     rows = []
     for region in session.nemesis.topology.regions:
         if region not in session.clients:
-            rows.append(TimelineRow(region))
+            rows.append(RegionOutcomes(region))
         elif is_group_out_of_sight(session, region):
             since = visibility.lost_sight_at()
-            rows.append(TimelineRow(region, outcomes=outcomes_before(log.times(region), since), hidden_since=since))
+            rows.append(RegionOutcomes(region, _before(log.times(region), since), since))
         else:
-            rows.append(TimelineRow(region, outcomes=outcomes_before(log.times(region), as_of_us + 1)))
+            rows.append(RegionOutcomes(region, _before(log.times(region), as_of_us + 1)))
     return tuple(rows)
+
+
+def _before(outcomes: OutcomeTimes, until: int) -> OutcomeTimes:
+    return OutcomeTimes(*(times[: bisect_left(times, until)] for times in outcomes))
 
 
 def played_spans(faults: Sequence[PlayedFault], topology: Topology, duration: int) -> list[FaultSpan]:

@@ -13,6 +13,7 @@ from itertools import combinations
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly
+from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.i18n import tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.sim.moves import MoveKind
@@ -21,13 +22,13 @@ from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
 from capgame.views.copy_picture import CopyPicture, CustomerView
+from capgame.views.fault_places import FaultPlace
 from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
 from capgame.views.region_links import RegionLink
 from capgame.views.request_path import PathView
 from capgame.views.requests import RequestsView
 from capgame.views.store_picture import StorePicture
-from capgame.views.timeline.view import FaultPlace, TimelineRow
 
 
 class NodeState(Keyword):
@@ -310,6 +311,14 @@ class SecondView(NamedTuple):
     wrong: int
 
 
+class RegionOutcomes(NamedTuple):
+    """What a region's customers have got so far, as far as the player knows."""
+
+    region: str
+    outcomes: OutcomeTimes | None = None  # None if it has no customers
+    hidden_since: int | None = None  # it has been out of sight since then
+
+
 class FaultSpan(NamedTuple):
     """A fault on the timeline, which has either begun or been announced by a warning."""
 
@@ -454,7 +463,7 @@ class ShiftView:
     most_stars: int = 0  # those beyond `stars` are open: later traffic or the hidden cause decides
     region_links: tuple[RegionLink, ...] = ()  # without their faults, which `cuts` and `noise` have
     stores: Mapping[str, StorePicture] = field(default_factory=dict)  # by node; empty unless they are to be drawn
-    timeline_rows: tuple[TimelineRow, ...] = ()  # each region's outcomes; `shift_timeline` adds the faults
+    timeline_rows: tuple[RegionOutcomes, ...] = ()  # one for each of `regions`
     knob_words: tuple[tuple[str, str], ...] = ()  # (name, what it does at its value) for `shown_knobs`
     paths: Mapping[str, PathView] = field(default_factory=dict)  # by region, for those with recent requests in sight
 

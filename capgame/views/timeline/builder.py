@@ -13,9 +13,10 @@ from capgame.levels.forecast import BEFORE_SHIFT
 from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.sim.nemesis.variation import TimeRange
 from capgame.views.claims import FaultActive
+from capgame.views.fault_places import FaultPlace
 from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.shift.view import FaultSpan, ShiftView
-from capgame.views.timeline.view import FaultPlace, PlannedFault, TimelineFault, TimelineRow, TimelineView
+from capgame.views.timeline.view import PlannedFault, TimelineFault, TimelineRow, TimelineView
 
 # A whole fault, and the regions in whose rows it stands.
 type PlacedFault = tuple[TimelineFault, Sequence[FaultPlace]]
@@ -23,10 +24,13 @@ type PlacedFault = tuple[TimelineFault, Sequence[FaultPlace]]
 
 def shift_timeline(view: ShiftView, script: Sequence[PlannedFault] = ()) -> TimelineView:
     """Return the timeline of a shift so far, and what is announced of the rest, or else the playground's `script`."""
+    crowds = dict(view.forecast.crowds) if view.forecast and not script else {}
+    rows = [
+        TimelineRow(region, outcomes=outcomes, hidden_since=hidden_since, crowd=crowds.get(region, ()))
+        for region, outcomes, hidden_since in view.timeline_rows
+    ]
     if script:
-        return build_timeline(view.duration, view.now, view.timeline_rows, _scripted_faults(view, script))
-    crowds = dict(view.forecast.crowds) if view.forecast else {}
-    rows = (replace(row, crowd=crowds.get(row.region, ())) for row in view.timeline_rows)
+        return build_timeline(view.duration, view.now, rows, _scripted_faults(view, script))
     announced = view.forecast.faults if view.forecast else ()
     return build_timeline(view.duration, view.now, rows, _known_faults(view, announced))
 
@@ -39,7 +43,7 @@ def forecast_timeline(forecast: ForecastView) -> TimelineView:
     for index, coming in enumerate(forecast.faults):
         fault = _announced(coming, forecast.duration)
         if forecast.is_selectable:
-            fault = fault._replace(index=index, is_selected=index == forecast.selected)
+            fault = fault._replace(position=index, is_selected=index == forecast.selected)
         faults.append((fault, coming.places))
     timeline = build_timeline(forecast.duration, BEFORE_SHIFT, rows, faults)
     return replace(timeline, rows=tuple(row for row in timeline.rows if row.faults or row.crowd))
@@ -127,7 +131,7 @@ def _scripted_faults(view: ShiftView, script: Sequence[PlannedFault]) -> Iterato
         if fault.ends is None:
             ends = view.duration if planned.ends is None else planned.ends
             fault = fault._replace(ends=TimeRange(ends, ends), never_ends=planned.ends is None)
-        fault = fault._replace(has_begun=planned.begins <= view.now, index=index, is_selected=planned.selected)
+        fault = fault._replace(has_begun=planned.begins <= view.now, position=index, is_selected=planned.selected)
         yield fault, planned.places if span is None else places
     yield from map(place_span, spans)
 

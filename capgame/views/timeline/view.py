@@ -12,6 +12,7 @@ from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.sim.nemesis.variation import TimeRange
+from capgame.views.fault_places import FaultPlace
 
 
 class OutcomeCounts(NamedTuple):
@@ -27,15 +28,6 @@ class OutcomeCounts(NamedTuple):
         return self.late + self.refused
 
 
-class FaultPlace(NamedTuple):
-    """What a fault does in one region."""
-
-    region: str
-    label: str  # "MESA down", "n1 down", "EU cut off"
-    brief: str  # for where the region is named already: "down", "n1 down", "cut off"
-    is_certain: bool = True  # False if the fault may hit another region instead
-
-
 class TimelineFault(NamedTuple):
     """A fault in one row. One that hits several regions stands in the row of each."""
 
@@ -47,7 +39,7 @@ class TimelineFault(NamedTuple):
     has_begun: bool  # otherwise it is only announced
     never_ends: bool = False  # it lasts to the end of the shift
     is_certain: bool = True  # False if it may not come, or may hit another region instead
-    index: int | None = None  # among the forecast's faults or in the script, if the player can select it
+    position: int | None = None  # among the forecast's faults or in the script, if the player can select it
     is_selected: bool = False
 
 
@@ -96,10 +88,6 @@ def count_outcomes(outcomes: OutcomeTimes, starts: Sequence[int]) -> list[Outcom
         positions = [bisect_left(times, start) for start in starts]
         by_outcome.append([stop - first for first, stop in pairwise((*positions, len(times)))])
     return list(map(OutcomeCounts._make, zip(*by_outcome, strict=True)))
-
-
-def outcomes_before(outcomes: OutcomeTimes, until: int) -> OutcomeTimes:
-    return OutcomeTimes(*(times[: bisect_left(times, until)] for times in outcomes))
 
 
 def add_outcomes(parts: Sequence[OutcomeTimes]) -> OutcomeTimes:

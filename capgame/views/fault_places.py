@@ -1,4 +1,4 @@
-"""Decides in which regions' rows a fault stands, and what it is called there.
+"""Decides in which regions' rows of the timeline a fault stands, and what it is called there.
 
 1. A fault on machines stands in the row of each region that has one of them.
 2. A cut in two stands in the rows of the side that the map marks as cut off, and a cut in more in those of every side.
@@ -9,6 +9,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from capgame.i18n import join_names, region_name, tr
 from capgame.sim.nemesis.descriptions import fault_label, fault_tag, list_endpoints
@@ -17,9 +18,17 @@ from capgame.sim.nemesis.partitions.resolution import has_placeholders
 from capgame.sim.nemesis.partitions.syntax import WILDCARD, Cut, OneWayCut, SymmetricCut, cut_sides
 from capgame.sim.nemesis.partitions.topology import CLIENT_PREFIX, Topology
 from capgame.sim.nemesis.targets import link_target, target_names
-from capgame.views.timeline.view import FaultPlace
 from capgame.views.wording.cuts import FaultStart, name_sides, split_sides
 from capgame.views.wording.regions import capitalize_regions
+
+
+class FaultPlace(NamedTuple):
+    """What a fault does in one region."""
+
+    region: str
+    label: str  # "MESA down", "n1 down", "EU cut off"
+    brief: str  # for where the region is named already: "down", "n1 down", "cut off"
+    is_certain: bool = True  # False if the fault may hit another region instead
 
 
 def fault_places(start: FaultStart, topology: Topology, label: str) -> tuple[FaultPlace, ...]:
