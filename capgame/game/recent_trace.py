@@ -9,6 +9,7 @@ from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.levels.level import Level
 from capgame.sim.causality import MessageTracer, SentMessage, trace_messages
 from capgame.sim.cluster import Cluster
+from capgame.values.legs import Leg
 from capgame.values.units import SECOND_US
 
 _SENT_US = attrgetter("sent_us")
@@ -28,6 +29,8 @@ class RecentTrace:
         self._messages: list[SentMessage] = []  # in the order of sending
         self._listener = self._messages.append
         self._tracer: MessageTracer | None = None
+        # The paths found in this second, by operation id and end. The map asks for the same ones in every frame.
+        self.paths: dict[tuple[int, int], tuple[Leg, ...]] = {}
 
     def start(self) -> None:
         if self._tracer is None:
@@ -52,3 +55,4 @@ class RecentTrace:
         count = bisect_left(self._messages, self._cluster.timeline.now - self._span_us, key=_SENT_US)
         self._tracer.release(self._messages[:count])
         del self._messages[:count]
+        self.paths.clear()

@@ -17,11 +17,18 @@ from capgame.sim.cluster import client_endpoint
 from capgame.values.legs import CUSTOMER, Leg, LegKind
 
 
-def critical_path(service: Service, op: Operation, until_us: int) -> list[Leg]:
+def critical_path(service: Service, op: Operation, until_us: int) -> tuple[Leg, ...]:
     """Return the legs of a request up to `until_us`, which is its end if it has ended.
 
-    The list is empty if the request was never sent, or if its messages are not in the service's recent trace.
+    There are none if the request was never sent, or if its messages are not in the service's recent trace.
     """
+    known = service.recent_trace.paths
+    if (op.id, until_us) not in known:
+        known[op.id, until_us] = tuple(_find_legs(service, op, until_us))
+    return known[op.id, until_us]
+
+
+def _find_legs(service: Service, op: Operation, until_us: int) -> list[Leg]:
     messages = service.recent_trace.between(op.at, until_us)
     operations = service.judge.history.operations
     attempts = _attempts(op, operations, messages, until_us)

@@ -1,8 +1,8 @@
 """Rewind points: the moments at which a shift was paused, each with a session prepared for it.
 
 A session cannot be copied, but the same seed and moves reproduce it. Late in a heavy level that takes a second or two,
-so it is done in advance. A second session trails the one being played. It is parked at each pause, and another one
-starts from 0:00.
+so it is done in advance. A second session trails the one being played by a few seconds. At each pause it catches up,
+recording those seconds' messages for the map, and is parked. Another one then starts from 0:00.
 """
 
 from __future__ import annotations
@@ -54,19 +54,26 @@ class CatchUpRun:
     def moment(self) -> Moment:
         return current_moment(self.session)
 
-    def advance_to(self, target: Moment, moves: TimedMoves, deadline: float = float("inf")) -> bool:
-        """Replay the moves up to `target`. Return whether it was reached before `deadline`."""
+    def advance_to(
+        self, target: Moment, moves: TimedMoves, deadline: float = float("inf"), *, is_shown: bool = True
+    ) -> bool:
+        """Replay the moves up to `target`. Return whether it was reached before `deadline`.
+
+        `is_shown` says whether the map may have to show that moment.
+        """
         session = self.session
         earlier_count = sum(at < target.at for at, _ in moves)
         rerun = Rerun.resume(session, moves[: max(earlier_count, target.move_count)])
         with gc.gc_paused():
-            self._record_messages_near(target)
+            if is_shown:
+                self._record_messages_near(target)
             rerun.advance(session.now)
             while session.now < target.at:
                 if time.perf_counter() > deadline:
                     return False
                 rerun.advance(min(session.now + REPLAY_SLICE_US, target.at))
-                self._record_messages_near(target)
+                if is_shown:
+                    self._record_messages_near(target)
         return True
 
     def _record_messages_near(self, target: Moment) -> None:
@@ -151,7 +158,7 @@ class RewindHistory:
     def settled_session(self, present: Moment, moves: TimedMoves) -> Session:
         """Return a copy of the run, settled as if all its faults ended now."""
         catch_up = self._take_catch_up_run(present)
-        catch_up.advance_to(present, moves)
+        catch_up.advance_to(present, moves, is_shown=False)
         catch_up.session.full_rounds = 0  # only its scores are used
         Rerun(catch_up.session).settle()
         return catch_up.session
@@ -167,14 +174,19 @@ class RewindHistory:
         missing = [
             point for point in self._points[-MAX_PREPARED_SESSIONS:] if point.session is None and point.moment.at
         ]
-        target = missing[-1].moment if missing else present
+        target = missing[-1].moment if missing else self._trailing_moment(present, moves)
         catch_up = self._take_catch_up_run(target)
-        arrived = catch_up.advance_to(target, moves, deadline)
+        arrived = catch_up.advance_to(target, moves, deadline, is_shown=bool(missing))
         if arrived and missing:
             missing[-1].session = catch_up.session
             return True
         self._trailing_run = catch_up
         return not arrived
+
+    def _trailing_moment(self, present: Moment, moves: TimedMoves) -> Moment:
+        """Return the moment from which a session must record its messages in order to show the present."""
+        at = max(0, present.at - trace_span_us(self._config.level))
+        return Moment(at, sum(submitted_at < at for submitted_at, _ in moves))
 
     def _merge_past_pauses(self, present: Moment) -> None:
         """Keep only the first point of each earlier pause, so that the moves made during it are undone together."""
