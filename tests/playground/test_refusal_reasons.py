@@ -195,3 +195,12 @@ def test_a_reason_is_still_shown_after_a_rewind():
     experiment.session = replay.session
     experiment.pacer = Pacer(replay.session)
     assert experiment.view.headline.sentence == before
+
+
+def test_an_election_and_the_heal_after_it_are_told_as_they_stand():
+    experiment = Experiment().do("write n1", "cut n1 | n2 n3")
+    screen = experiment.screen()
+    assert [node.epoch for node in experiment.view.nodes] == [1, 2, 2]  # n1 has begun no term
+    assert ("pre-vote " in screen, "candidate" in screen, "the last entry is a no-op" in screen) == (True, False, True)
+    sentence = experiment.do("write n2", "heal").view.headline.sentence
+    assert ("n1 got the missing entries from n2" in sentence, "refused" in sentence) == (True, False)

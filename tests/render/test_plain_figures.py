@@ -53,15 +53,8 @@ def test_a_queue_is_counted_in_words():
     assert tr("screens.queued", waiting=13) in screen_with(waiting=13)
 
 
-@pytest.mark.parametrize(
-    ("word", "changes"),
-    [
-        ("stale", {"flags": ("stale",), "status": ReplicaStatus.STALE}),
-        ("slow", {"state": "slow", "status": ReplicaStatus.READS_LATE}),
-    ],
-)
-def test_a_chip_does_not_repeat_its_condition(word, changes):
-    assert screen_with(**changes).count(word) == screen_with().count(word) + 1
+def test_a_chip_does_not_repeat_its_condition():
+    assert screen_with(flags=("stale",), status=ReplicaStatus.STALE).count("stale") == screen_with().count("stale") + 1
 
 
 @pytest.mark.parametrize(

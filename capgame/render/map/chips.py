@@ -53,11 +53,6 @@ HEALTHY_STATUSES = (ReplicaStatus.IDLE, ReplicaStatus.ANSWERING)
 SPARKLINE_BLOCKS = "▁▂▃▄▅▆▇█"
 _ROLE_WIDTH, _VALUE_WIDTH = 9, 6  # "candidate", and "x = 7" with a gap
 _SHORT_STATUS_WORDS = {"catching-up": "syncing", "stale-ok": "stale", "disk-full": "disk"}
-_STATUSES_THAT_REPEAT = {  # a node's condition, as in "slow, slow reads"
-    "stale": (ReplicaStatus.STALE,),
-    "stale-ok": (ReplicaStatus.STALE,),
-    "slow": (ReplicaStatus.LATE, ReplicaStatus.READS_LATE, ReplicaStatus.WRITES_LATE),
-}
 
 
 def draw_chips(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
@@ -164,7 +159,7 @@ def _draw_value_beside_name(
     picture, room = view.copy_at(node.name), row.width
     least = text_width(picture.values[-1]) + 1 if picture else 0
     details = spans_that_fit(term_spans(canvas, node, view), room - least)
-    is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
+    is_well = _status_word(node) == node.role_word  # otherwise its condition matters more than the details
     reserved = (0 if has_picture else least) + is_well * spans_width(details)
     with_role = view.is_playground and room >= _ROLE_WIDTH + _VALUE_WIDTH
     status = _status_spans(canvas, node, picture, room - reserved, with_role=with_role)
@@ -233,7 +228,7 @@ def _status_spans(
 def _condition_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: bool) -> list[Span]:
     """Return the node's condition and how it serves its customers or, if both don't fit, the more important one."""
     word = _status_word(node)
-    is_role = word == node.role and not node.place
+    is_role = word == node.role_word and not node.place
     is_unlabelled = word in UNLABELLED_ROLES or (is_role and not with_role)
     text = "" if is_unlabelled else first_that_fits(max_width, *_status_wordings(node, word))
     if node.quorum:
@@ -242,9 +237,8 @@ def _condition_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_rol
     problem = _problem_span(canvas, node.status, max_width)
     if not problem.text:
         return [condition] if condition.text else []
-    if node.status in _STATUSES_THAT_REPEAT.get(word, ()):
-        return [condition] if word == NodeState.SLOW else [problem]
-    if not condition.text:
+    is_repeated = node.status is ReplicaStatus.STALE and word in ("stale", "stale-ok")  # "stale, stale answers"
+    if is_repeated or not condition.text:
         return [problem]
     both = [condition, Span(tr("screens.comma"), canvas.palette.muted), problem]
     if spans_width(both) <= max_width:
@@ -267,13 +261,13 @@ def _status_wordings(node: NodeView, word: str) -> list[str]:
 
 
 def _status_colour(canvas: Canvas, node: NodeView, word: str) -> str:
-    if word != node.role:
+    if word != node.role_word:
         return node_colour(canvas, node)
     return canvas.palette.text if node.leads or node.quorum else canvas.palette.muted
 
 
 def _problem_span(canvas: Canvas, status: ReplicaStatus, max_width: int) -> Span:
-    """Return how a replica fails its customers; empty if it doesn't, or if the words don't fit."""
+    """Return that a replica refuses or answers wrongly; empty if it doesn't, or if the words don't fit."""
     if status in HEALTHY_STATUSES:
         return Span("")
     colour = canvas.palette.wrong if status.is_incorrect else canvas.palette.unanswered
@@ -302,7 +296,7 @@ def _status_word(node: NodeView) -> str:
     else:
         hardware_fault = ""
     position = chain_position(node) if node.place and node.role == "middle" else ""
-    return flag or hardware_fault or position or node.role
+    return flag or hardware_fault or position or node.role_word
 
 
 def _operator_flag(node: NodeView) -> str:

@@ -84,7 +84,7 @@ def _draw_names(canvas: Canvas, area: Rect, nodes: Sequence[NodeView], rows: Seq
 def _role(node: NodeView) -> str:
     if node.state != NodeState.OK:
         return tr_term(node.state)
-    return "" if node.role in UNLABELLED_ROLES else tr_term(node.role)
+    return "" if node.role in UNLABELLED_ROLES else tr_term(node.role_word)
 
 
 def _draw_terms(canvas: Canvas, x: int, y: int, nodes: Sequence[NodeView], rows: Sequence[TableRow]) -> int:

@@ -74,7 +74,7 @@ def _property_rows(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tupl
 
 def _role_spans(canvas: Canvas, node: NodeView) -> list[Span]:
     """Return the node's role, with its term or epoch if it has one."""
-    role = f"{node_glyph(node)} {tr_term(node.role)}"
+    role = f"{node_glyph(node)} {tr_term(node.role_word)}"
     epoch = ""
     if node.epoch_letter:
         word = tr_term("term" if node.epoch_letter == "t" else "epoch")

@@ -15,10 +15,10 @@ from capgame.values.units import TENTH_US
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.quorums import describe_siblings, last_quorums
 from capgame.views.experiment.rejections import (
+    describe_other_rejections,
     describe_overwriting_vote,
     describe_rejections,
     describe_split_vote,
-    other_rejections,
     recent_rejections,
     refused_votes,
 )
@@ -133,7 +133,7 @@ def _explain_change(activity: Activity) -> str:
     to_losers = [rejected for rejected in votes if rejected.source != leader]
     if to_losers or _question(activity):  # the rest decided nothing, so it doesn't displace the level's own words
         return describe_rejections(to_losers)
-    return describe_rejections(votes or other_rejections(activity))
+    return describe_rejections(votes) or describe_other_rejections(activity)
 
 
 def _invitation(activity: Activity, requests: RequestsView) -> Headline:

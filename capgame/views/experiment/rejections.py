@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from capgame.game.inspection import message_kind
-from capgame.i18n import tr
+from capgame.i18n import join_names, tr
 from capgame.sim.evidence import CastVote, RejectedMessage
 from capgame.strategies.progress import MessageKind
 from capgame.values.quorum import majority
@@ -36,11 +36,22 @@ def refused_votes(activity: Activity) -> list[RejectedMessage]:
     return refusals
 
 
-def other_rejections(activity: Activity) -> list[RejectedMessage]:
+def _other_rejections(activity: Activity) -> list[RejectedMessage]:
     """Return the refusals of anything but a vote, since the very last step or move."""
     action = activity.last_move or activity.last_step
     latest = (rejected for rejected in recent_rejections(activity) if action and rejected.at >= action.at)
     return [rejected for rejected in latest if not _is_vote(activity, rejected)]
+
+
+def describe_other_rejections(activity: Activity) -> str:
+    """Return a sentence on the refusals of anything but a vote. If they only led to catching up, say that instead."""
+    rejections = _other_rejections(activity)
+    if standing := [rejected for rejected in rejections if not _has_caught_up(activity, rejected)]:
+        return describe_rejections(standing)
+    if not rejections:
+        return ""
+    nodes = sorted({rejected.node for rejected in rejections})
+    return tr("rejections.caught-up", nodes=join_names(nodes), leader=rejections[-1].source)
 
 
 def describe_rejections(rejections: Iterable[RejectedMessage]) -> str:
@@ -93,6 +104,16 @@ def describe_overwriting_vote(activity: Activity) -> str:
 def is_split(counts: Sequence[int], undecided: int, needed: int) -> bool:
     """Return whether the votes together would have elected a leader, but no candidate can get enough."""
     return sum(counts) >= needed and max(counts) + undecided < needed
+
+
+def _has_caught_up(activity: Activity, rejected: RejectedMessage) -> bool:
+    """Return whether a node now has the log of the leader that it refused, and has discarded nothing to get it."""
+    statuses = activity.service.statuses()
+    follower, leader = statuses.get(rejected.node), statuses.get(rejected.source)
+    if follower is None or leader is None or not (leader.leads and leader.log_tail):
+        return False
+    has_discarded = activity.service.cluster.evidence.truncated_at.get(rejected.node, -1) >= rejected.at
+    return not has_discarded and (follower.newest, follower.log_tail[-1:]) == (leader.newest, leader.log_tail[-1:])
 
 
 def _is_vote(activity: Activity, rejected: RejectedMessage) -> bool:

@@ -174,7 +174,7 @@ def preview_restart(known: KnownState, args: MoveArgs) -> MovePreview:
     node = known.nodes[args[0]]
     sentence = tr("preview.boots" if node.state == NodeState.DOWN else "preview.reboots", node=node.name)
     is_stuck = node.state in STOPPED_STATES or node.state == NodeState.SLOW or bool(node.seen_us_ago)
-    return MovePreview(tr_term(node.role if node.state == NodeState.OK else node.state), is_stuck, sentence)
+    return MovePreview(tr_term(node.role_word if node.state == NodeState.OK else node.state), is_stuck, sentence)
 
 
 def describe_lasting_split(known: KnownState) -> str:

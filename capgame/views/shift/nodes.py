@@ -12,11 +12,13 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
+from capgame.game.inspection import ask
 from capgame.game.probes import describe_tokens
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.sim.machine import Machine
 from capgame.sim.moves import VERBS
+from capgame.strategies.progress import Tally
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.log import first_divergence
 from capgame.values.units import SECOND_US
@@ -118,7 +120,8 @@ def _node_view(session: Session, name: str, status: NodeStatus | None, reference
     reference = reference or status
     is_witness = name in session.cluster.geography.witnesses  # it stores no data and so never lags
     is_outside = bool(reference.voters) and name not in reference.voters and name in session.service.removed_nodes()
-    lag, forked = (0, False) if is_witness else _lag_and_fork(status, reference)
+    is_unstarted = session.now == 0  # a preset leader has its no-op already, but nobody has written anything
+    lag, forked = (0, False) if is_witness or is_unstarted else _lag_and_fork(status, reference)
     newest = status.newest - lag if forked else status.newest
     meter = "" if holds and status.own_count else status.meter
     return view(
@@ -131,6 +134,7 @@ def _node_view(session: Session, name: str, status: NodeStatus | None, reference
         catching_up=status.catching_up and is_unimpaired,
         resync=_resync_progress(session, name, status, reference) if lag < 0 else None,
         role="outside" if is_outside else status.role,
+        asks_pre_votes=status.role == "candidate" and _asks_pre_votes(session, name),
         leads=status.leads,
         epoch=status.epoch,
         newest=None if is_witness else newest,
@@ -142,6 +146,11 @@ def _node_view(session: Session, name: str, status: NodeStatus | None, reference
         tail=status.log_tail,
         committed=status.committed,
     )
+
+
+def _asks_pre_votes(session: Session, name: str) -> bool:
+    tally = ask(session.service.inspector.votes, name)
+    return isinstance(tally, Tally) and tally.name == "pre-votes"
 
 
 def _resync_progress(session: Session, name: str, status: NodeStatus, reference: NodeStatus) -> ResyncProgress | None:

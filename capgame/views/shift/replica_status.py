@@ -1,4 +1,8 @@
-"""How each replica has been serving its customers."""
+"""How each replica has itself been answering.
+
+A request that is late, or that gets no reply, says nothing about the node that was asked: the customer may be far away
+or cut off, or the leader may be down. The map shows those as the customers' outcomes.
+"""
 
 from __future__ import annotations
 
@@ -6,9 +10,9 @@ from collections import defaultdict
 from collections.abc import Sequence
 from itertools import takewhile
 
-from capgame.checkers.history.operation import Operation
-from capgame.game.scoring.refusals import ResponseStatus, response_status
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.session import Session
+from capgame.i18n import as_reason
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
 from capgame.views.shift.traffic import STALE_KINDS
@@ -16,7 +20,6 @@ from capgame.views.shift.view import ReplicaStatus
 
 STATUS_WINDOW_US = 2 * SECOND_US  # the same as for the customers' bars
 STATUS_SAMPLE_SIZE = 2  # requests of a kind that must agree: few, so that a replica's status follows a move quickly
-FAILURES = (ResponseStatus.REFUSED, ResponseStatus.UNANSWERED)  # an overdue request is often refused a moment later
 
 
 def replica_statuses(session: Session) -> dict[str, ReplicaStatus]:
@@ -41,23 +44,31 @@ def replica_statuses(session: Session) -> dict[str, ReplicaStatus]:
     return statuses
 
 
-def _status_from_requests(operations: list[Operation], *, kinds: int) -> ReplicaStatus:
+def _status_from_requests(operations: Sequence[Operation], *, kinds: int) -> ReplicaStatus:
     """Derive a status from a replica's latest requests, newest first. `kinds` is 2 if customers read and write."""
-    reads = [response_status(op) for op in operations if op.f in READ_OPERATIONS][:STATUS_SAMPLE_SIZE]
-    writes = [response_status(op) for op in operations if op.f not in READ_OPERATIONS][:STATUS_SAMPLE_SIZE]
-    failure = ReplicaStatus.REFUSING if ResponseStatus.REFUSED in (*reads, *writes) else ReplicaStatus.SILENT
-    for statuses, of_all, of_reads, of_writes in (
-        (FAILURES, failure, ReplicaStatus.READS_FAILING, ReplicaStatus.WRITES_FAILING),
-        ((ResponseStatus.LATE,), ReplicaStatus.LATE, ReplicaStatus.READS_LATE, ReplicaStatus.WRITES_LATE),
-    ):
-        hits_reads = _all_among(reads, statuses)
-        hits_writes = _all_among(writes, statuses)
-        if hits_reads + hits_writes == kinds:
-            return of_all
-        if hits_reads or hits_writes:
-            return of_reads if hits_reads else of_writes
-    return ReplicaStatus.ANSWERING if _all_among([*reads, *writes], (ResponseStatus.IN_TIME,)) else ReplicaStatus.IDLE
+    reads, writes = _latest_by_kind([op for op in operations if op.completion is OK or op.why])
+    refuses_reads = bool(reads) and all(map(_is_own_refusal, reads))
+    refuses_writes = bool(writes) and all(map(_is_own_refusal, writes))
+    if refuses_reads + refuses_writes == kinds:
+        return ReplicaStatus.REFUSING
+    if refuses_reads:
+        return ReplicaStatus.REFUSING_READS
+    if refuses_writes:
+        return ReplicaStatus.REFUSING_WRITES
+    reads, writes = _latest_by_kind(operations)  # now also those without a reply
+    return ReplicaStatus.ANSWERING if all(op.completion is OK for op in (*reads, *writes)) else ReplicaStatus.IDLE
 
 
-def _all_among(statuses: Sequence[ResponseStatus], wanted: Sequence[ResponseStatus]) -> bool:
-    return bool(statuses) and all(result in wanted for result in statuses)
+def _latest_by_kind(operations: Sequence[Operation]) -> tuple[list[Operation], list[Operation]]:
+    """Return the first few reads, and the first few updates."""
+    reads = [op for op in operations if op.f in READ_OPERATIONS]
+    writes = [op for op in operations if op.f not in READ_OPERATIONS]
+    return reads[:STATUS_SAMPLE_SIZE], writes[:STATUS_SAMPLE_SIZE]
+
+
+def _is_own_refusal(op: Operation) -> bool:
+    """Return whether the node that was asked replied with an error, unless that is about another node."""
+    if op.completion is OK or op.node != op.asked:
+        return False
+    reason = as_reason(op.why)
+    return reason is None or reason.params.get("node", op.asked) == op.asked

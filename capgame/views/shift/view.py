@@ -67,17 +67,13 @@ class ResyncProgress(NamedTuple):
 
 
 class ReplicaStatus(StrEnum):
-    """What a replica's customers have recently experienced."""
+    """How a replica itself has recently answered. Late and missing answers are its customers' symptoms, not its own."""
 
-    IDLE = "idle"  # no recent requests, or outcomes too mixed for a label
+    IDLE = "idle"  # no recent replies, or outcomes too mixed for a label
     ANSWERING = "answering"
     REFUSING = "refusing"
-    SILENT = "silent"
-    LATE = "late"
-    READS_FAILING = "reads-failing"  # these four say nothing about the other kind of request
-    WRITES_FAILING = "writes-failing"
-    READS_LATE = "reads-late"
-    WRITES_LATE = "writes-late"
+    REFUSING_READS = "refusing-reads"  # these two say nothing about the other kind of request
+    REFUSING_WRITES = "refusing-writes"
     STALE = "stale"
     WRONG = "wrong"
 
@@ -135,6 +131,12 @@ class NodeView:
     clock_known: bool = True
     status: ReplicaStatus = ReplicaStatus.IDLE  # only in a view with pictures
     quorum: tuple[str, ...] = ()  # wordings of how many nodes it waits for, longest first; only on the choice page
+    asks_pre_votes: bool = False  # its strategy calls it a candidate, but it has not begun a term
+
+    @property
+    def role_word(self) -> str:
+        """The term for its role on screen."""
+        return "pre-vote" if self.asks_pre_votes else self.role
 
 
 class MonitorSiteView(NamedTuple):

@@ -49,6 +49,16 @@ def describe_waiting_entries(log: Log) -> tuple[str, ...]:
     return (tr("stores.waiting-for", whom=log.confirmer),)
 
 
+def describe_no_op(log: Log) -> tuple[str, ...]:
+    """Return a note if an elected leader's log ends with the entry that opened its term, or else ()."""
+    if not log.confirmer or log.last <= 1 or (entry := log.entry_at(log.last)) is None:
+        return ()
+    _, command = entry
+    if command is not None:
+        return ()
+    return tr("stores.no-op"), tr("stores.no-op-brief"), tr("stores.no-op-briefest")
+
+
 def _choose_indexes(logs: Collection[Log], overwritten: Collection[Mapping[int, LogEntry]]) -> LogIndexes:
     ends = sorted((log.last for log in logs), reverse=True)
     differences = sorted(filter(None, (_first_difference(log, other) for log, other in combinations(logs, 2))))

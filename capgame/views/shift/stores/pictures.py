@@ -17,7 +17,7 @@ from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import CopyPicture
 from capgame.views.shift.replica_data import watched_key
 from capgame.views.shift.stores.cells import count_held_updates, key_cell
-from capgame.views.shift.stores.logs import describe_waiting_entries, log_views
+from capgame.views.shift.stores.logs import describe_no_op, describe_waiting_entries, log_views
 from capgame.views.shift.view import NodeState, NodeView, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.store_picture import StoreCell, StorePicture
@@ -108,7 +108,7 @@ def _pictures(
         is_disk = node.state == NodeState.DOWN
         notes = count_held_updates(stored[node.name], keys[0])
         if log is not None and not is_busy:  # under traffic some entry is nearly always waiting
-            notes = notes or describe_waiting_entries(log)
+            notes = notes or describe_waiting_entries(log) or describe_no_op(log)
         pictures[node.name] = StorePicture(_term(node, log), views.get(node.name), cells[node.name], notes, is_disk)
     return pictures
 
