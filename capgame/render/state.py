@@ -93,7 +93,7 @@ class RenderState:
     headline: Headline | None = None  # coaching text or a question; overrides the view's headline
     headline_is_prompt: bool = False  # it answers the player's input, so it is not cut to two lines
     offers_more: bool = False  # a key shows the rest of a headline that is cut
-    focus: str = ""  # name of the focused node
+    focus: str = ""  # name of the focused node or region
     targets: Mapping[str, TargetHint] = field(default_factory=dict)  # keyed by node, group or region
     selected: frozenset[str] = frozenset()  # the targets of the move being entered
     route_preview: RoutePreview | None = None

@@ -71,6 +71,8 @@ class PathView:
     def request_labels(self) -> tuple[str, ...]:
         """Wordings of the kind of request, longest first."""
         operation = operation_verb(self.operation)
+        if self.outcome is Outcome.LATE:  # the region's median may be in time, and would seem to disagree
+            return tr("path.late-request", operation=operation), operation
         return tr("path.request", operation=operation), operation
 
     @property
@@ -231,7 +233,7 @@ def _silence_phrases(leg: Leg, time: str) -> tuple[str, ...]:
     if not leg.replied:
         return silence, brief
     share = tr("path.share", replied=len(leg.replied), asked=len(leg.replied) + len(leg.missing))
-    return tr("path.only", leg=silence, share=share), silence, brief
+    return tr("path.only", leg=silence, share=share), silence, tr("path.few-answers", time=time, share=share), brief
 
 
 def _refusal_phrases(node: str, error: str) -> tuple[str, ...]:

@@ -23,6 +23,8 @@ def waiting_legs(index: MessageIndex, arrival: SentMessage, until_us: int) -> li
         since_us = taken_us(arrival)
     sent = index.questions(node, since_us, until_us - 1)
     own = [message for message in sent if message.request is arrival.request]
+    if forwards := list(filter(is_request, own)):  # what it sent after those, it sent as a replica
+        return legs + _legs_of_questions(index, node, forwards[-1:], since_us, until_us)
     if own:
         last_round = [message for message in own if type(message.payload) is type(own[-1].payload)]
         return legs + _legs_of_questions(index, node, last_round, since_us, until_us)
@@ -38,9 +40,9 @@ def _legs_of_questions(
     """Return the legs of a wait for replies. If one node was asked, and is waiting in its turn, go on from there."""
     first = questions[0]
     asked = index.in_order(question.target for question in questions)
-    replies = [reply for reply in index.replies(questions) if reply.sent_us < until_us]
-    answers = [reply for reply in replies if reply.call is not None]
-    if len(asked) == 1 and not answers and _is_being_worked_on(index, first, until_us):
+    replies = index.replies(questions)
+    is_answer_lost = any(reply.call is not None and reply.arrives_us <= until_us for reply in replies)
+    if len(asked) == 1 and not is_answer_lost and _is_being_worked_on(index, first, until_us):
         trip = Leg(LegKind.TRIP, source, first.target, first.arrives_us - since_us)
         return [trip, *waiting_legs(index, first, until_us)]
     heard = [reply.source for reply in replies if is_taken(reply, until_us)]

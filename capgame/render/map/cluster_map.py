@@ -20,6 +20,7 @@ from capgame.render.map.messages import MessageRoutes, message_glyphs
 from capgame.render.map.monitor_sites import draw_monitor_sites
 from capgame.render.map.region_links import draw_link_labels, draw_region_links
 from capgame.render.map.regions import draw_no_machines, draw_region_box, draw_region_title
+from capgame.render.map.request_path import draw_request_path
 from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_chip_walls, draw_walls
 from capgame.render.map.workload_panel import draw_workload_strip
@@ -133,6 +134,9 @@ class CachedMap:
         if state.side_panel_hidden:
             left = titles[0].right + 2
             draw_workload_strip(canvas, left, 0, canvas.width - left - 2, view.things)
+        if layout.path is not None:
+            area = layout.path._replace(x=layout.path.x + 1, width=layout.path.width - 2)
+            draw_request_path(canvas, area, layout.columns, view, state)
         FaultLabels(canvas, layout, titles).draw(view, self._region_links)
         return labels
 

@@ -1,7 +1,7 @@
 """The path of one recent request, drawn under the regions that it passed through.
 
-    ⌂ CAPE   n2◂────────── 102 ms to leader n2 via n5 ───────────⌂   = 204 ms
-    write    n2────── 102 ms for 3 of 5: n2 n3 n4 ─────────────▸n4    max 155
+    ⌂ CAPE      n2◂────────── 102 ms to leader n2 via n5 ───────────⌂   = 204 ms
+    late write  n2────── 102 ms for 3 of 5: n2 n3 n4 ─────────────▸n4    max 155
 
 A leg that stays in one region is only its words. One that got no reply ends in `✕`.
 """
@@ -50,7 +50,7 @@ def draw_request_path(
     if area.height < 1:
         return
     if path is None:
-        if selected:
+        if selected and view.paths:
             _draw_no_request(canvas, area, selected)
         return
     rows = path.rows(area.height)

@@ -100,6 +100,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         self._keeper_lost = False
         self._merge = MergeAnimation()
         self._expanded: Headline | None = None  # shown whole until the next key
+        self._focus = ""  # the region whose customers' request is shown, if one was clicked
         self._moved_at = 0.0  # so that preparation starts at once
         self._moment_changed = asyncio.Event()
 
@@ -174,7 +175,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
             self.render_state(self.footer_keys()),
             paused=not playing, pause_reason=status, latest_view=self._final_view, playhead=self.moment.at,
             headline=self._expanded or _headline(self.view), offers_more=True, merge=merge,
-            command=self._resume_warning(self.view),
+            command=self._resume_warning(self.view), focus=self._focus,
         )  # fmt: skip
         return draw_shift(size, self.view, render_state)
 
@@ -282,6 +283,9 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
             self.go_to(self._past_views.past.moment(int(name) * SECOND_US))
         elif kind == "product" and self.view is not None:
             self.action_product([product.name for product in self.view.products].index(name) + 1)
+        elif kind in ("region", "group"):
+            self._focus = "" if name == self._focus else name
+            self.repaint()
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
         """Drag the playhead."""

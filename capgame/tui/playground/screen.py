@@ -401,7 +401,7 @@ class PlaygroundScreen(ShiftScreen):
             self.repaint()
         elif self.workshop.close_banner():
             self.repaint()
-        elif self.move_input.state.mode is InputMode.IDLE and not (self._state.drawer or self._state.focused_node):
+        elif self.move_input.state.mode is InputMode.IDLE and not (self._state.drawer or self._state.focus):
             self._leave(self._close)
         else:
             await super().action_back()

@@ -216,7 +216,7 @@ class ShiftPicture:
             headline=_with_ignored_pause(headline, live, input_state, self.size[0]),
             headline_is_prompt=has_prompt(input_state) or (state.banner is not None and state.banner.mood == "you"),
             offers_more=input_state.mode is InputMode.IDLE and not state.settling,
-            focus=state.focused_node,
+            focus=state.focus,
             script=state.script,
             is_editable=state.is_editable,
             scored=state.scored,

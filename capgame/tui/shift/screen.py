@@ -713,7 +713,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.run_before_input(self._apply_click(target, clicks))
 
     async def _apply_click(self, target: ClickTarget, clicks: int) -> None:
-        """Pick a move's verb or argument, select a marker, look back at a second, or focus a node."""
+        """Pick a move's verb or argument, select a marker, look back at a second, or focus a node or a region."""
         if self.move_input.state.mode is InputMode.LEAVING or await self.move_input.click(target):
             return
         kind, value = target
@@ -727,6 +727,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             self._state.focused_node = value
             if clicks > 1:
                 self._state.drawer = INSPECT_DRAWER
+            self.repaint()
+        elif kind in ("region", "group") and value in self.view.paths:
+            self._state.toggle_region(value)
             self.repaint()
 
     async def _select_or_change_marker(self, index: int) -> None:

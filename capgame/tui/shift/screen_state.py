@@ -1,4 +1,4 @@
-"""The shift screen's own state: the focused node, the open drawer and the banner."""
+"""The shift screen's own state: the focused node or region, the open drawer and the banner."""
 
 from __future__ import annotations
 
@@ -29,6 +29,7 @@ class ShiftScreenState:
     idle_keys: KeyHints = ()  # replaces the usual footer while no move is being entered
     # Written by `change_focus`, `clear_focus` and clicks:
     focused_node: str = ""
+    focused_region: str = ""  # the map shows its customers' request, unless a node is focused
     drawer: str = ""
     # Written by `PlaybackControls`:
     speed_name: str = "1×"
@@ -47,6 +48,10 @@ class ShiftScreenState:
     @property
     def chosen_node(self) -> str:
         return self.focused_node or self.request_node
+
+    @property
+    def focus(self) -> str:
+        return self.focused_node or self.focused_region
 
     @property
     def can_read_more(self) -> bool:
@@ -81,24 +86,34 @@ class ShiftScreenState:
                 self._cycle_focus(1 if at == "next" else -1, view)
 
     def _cycle_focus(self, delta: int, view: ShiftView) -> None:
-        """Cycle the focus through the nodes and then none."""
-        names = ["", *(node.name for node in view.nodes)]
-        index = names.index(self.focused_node) if self.focused_node in names else 0
-        self.focused_node = names[(index + delta) % len(names)]
+        """Cycle the focus through the nodes, the regions that have only customers, and then none."""
+        nodes = [node.name for node in view.nodes]
+        with_nodes = {node.region for node in view.nodes}
+        names = ["", *nodes, *(group.region for group in view.groups if group.region not in with_nodes)]
+        index = names.index(self.focus) if self.focus in names else 0
+        name = names[(index + delta) % len(names)]
+        self.focused_node, self.focused_region = (name, "") if name in nodes else ("", name)
         if not self.focused_node and self.drawer == INSPECT_DRAWER:
+            self.drawer = ""
+
+    def toggle_region(self, region: str) -> None:
+        """Focus a region, or clear the focus if it has that already."""
+        self.focused_region = "" if self.focus == region else region
+        self.focused_node = ""
+        if self.drawer == INSPECT_DRAWER:
             self.drawer = ""
 
     def _toggle_inspector(self, view: ShiftView) -> None:
         """Toggle the inspector, on the focused node or else the leader."""
         candidates = [node.name for node in view.nodes if node.leads] or [node.name for node in view.nodes]
         if self.drawer == INSPECT_DRAWER:
-            self.drawer = self.focused_node = ""
+            self.clear_focus()
         else:
             self.focused_node = self.chosen_node or candidates[0]
             self.drawer = INSPECT_DRAWER
 
     def clear_focus(self) -> bool:
         """Close the drawer and clear the focus. Return whether either was set."""
-        was_set = bool(self.drawer or self.focused_node)
-        self.drawer = self.focused_node = ""
+        was_set = bool(self.drawer or self.focus)
+        self.drawer = self.focused_node = self.focused_region = ""
         return was_set
