@@ -12,9 +12,11 @@ Rules:
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
 from capgame.render.copies.merge import MergeAnimation
+from capgame.render.map.links import links_machines
 from capgame.render.state import MessageDot, RenderState
 from capgame.views.shift.view import FlightView, ShiftView
 
@@ -82,17 +84,21 @@ class Animator:
         self._flights = [
             animated for animated in self._flights if self._clock < animated.started_s + animated.duration_s
         ]
+        # In a larger cluster, the messages between two regions share one link.
+        regions = {} if links_machines(view) else {node.name: node.region for node in view.nodes}
         for flight in view.flights:
             is_new = flight.sent > previous_us if previous_us >= 0 else flight.arrives >= view.now
-            if is_new and self._admit_flight(flight):
+            if is_new and self._admit_flight(flight, regions):
                 duration_s = max(MIN_FLIGHT_S, (flight.arrives - flight.sent) / 1e6 / (speed or 1.0))
                 self._flights.append(_AnimatedFlight(flight, self._clock, duration_s))
 
-    def _admit_flight(self, flight: FlightView) -> bool:
+    def _admit_flight(self, flight: FlightView, regions: Mapping[str, str]) -> bool:
         """Apply the per-link rate limit and return whether to show this message. Votes and lost messages are exempt."""
         if flight.lost or flight.kind == "vote":
             return True
-        link = (flight.source, flight.target)
+        link = flight.source, flight.target
+        if regions.get(flight.source) != regions.get(flight.target):
+            link = regions.get(flight.source, ""), regions.get(flight.target, "")
         if link in self._last_start_by_link and self._clock < self._last_start_by_link[link] + MIN_MESSAGE_GAP_S:
             return False
         self._last_start_by_link[link] = self._clock

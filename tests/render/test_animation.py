@@ -31,6 +31,14 @@ def test_messages_on_a_link_are_thinned_except_votes_and_lost_ones() -> None:
     assert [sum(dot.source == name for dot in dots) for name in ("n1", "n3", "n2")] == [1, 5, 5]
 
 
+def test_messages_between_two_regions_of_a_larger_cluster_are_thinned_together() -> None:
+    view = fork()
+    pairs = [("n1", "n4"), ("n1", "n5"), ("n2", "n4"), ("n4", "n1"), ("n1", "n2"), ("n1", "n3")]
+    flights = tuple(flight(view.now, *pair, 0.0) for pair in pairs)
+    dots = Animator().frame(replace(view, flights=flights), look(), 1.0, 1.0).dots
+    assert [(dot.source, dot.target) for dot in dots] == [("n1", "n4"), ("n4", "n1"), ("n1", "n2"), ("n1", "n3")]
+
+
 def test_message_delivered_between_two_views_is_animated_once() -> None:
     motion, view = Animator(), first_cut()
     motion.frame(replace(view, flights=()), look(), 1.0, 1.0)
