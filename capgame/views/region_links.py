@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import combinations, product
-from typing import TYPE_CHECKING
+from functools import lru_cache
+from itertools import combinations
+from typing import NamedTuple
 
-if TYPE_CHECKING:
-    from capgame.levels.sections.cluster import ClusterSpec
-    from capgame.views.shift.view import CutView, RegionView, ShiftView
+from capgame.levels.sections.cluster import ClusterSpec
+
+
+class RoundTrip(NamedTuple):
+    one: str
+    other: str  # the region that comes later in the level
+    time_us: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,51 +35,16 @@ class RegionLink:
         return self.ends[1] - self.ends[0]
 
 
+def round_trips(cluster: ClusterSpec) -> tuple[RoundTrip, ...]:
+    names = [region.name for region in cluster.regions]
+    return tuple(RoundTrip(one, other, cluster.rtt_us[one, other]) for one, other in combinations(names, 2))
+
+
 def calm_links(cluster: ClusterSpec) -> tuple[RegionLink, ...]:
     """Return the link between each two regions, without faults."""
-    return tuple(
-        RegionLink((first, second), cluster.rtt_us[one.name, other.name])
-        for (first, one), (second, other) in combinations(enumerate(cluster.regions), 2)
-    )
+    return links_between(tuple(region.name for region in cluster.regions), round_trips(cluster))
 
 
-def links_with_faults(view: ShiftView) -> tuple[RegionLink, ...]:
-    """Return the view's links, each with the oldest visible fault that hits all of it. A cut hides a degradation."""
-    cuts = [cut for cut in view.cuts if not cut.open]
-    return tuple(
-        _with_fault(link, view.regions, cuts, is_cut=True)
-        or _with_fault(link, view.regions, view.noise, is_cut=False)
-        or link
-        for link in view.region_links
-    )
-
-
-def separates(cut: CutView, one: str, other: str) -> bool:
-    """Return whether a fault between whole regions has these two on different sides."""
-    if cut.kind != "regions":
-        return False
-    sides = [side for side in cut.sides if one in side or other in side]
-    return len(sides) == 2
-
-
-def _with_fault(
-    link: RegionLink, regions: Sequence[RegionView], faults: Sequence[CutView], *, is_cut: bool
-) -> RegionLink | None:
-    """Return the link with the first of the faults that hits it; None if none does."""
-    first, second = link.ends
-    for fault in faults:
-        there = _hits_direction(fault, regions[first], regions[second])
-        back = _hits_direction(fault, regions[second], regions[first])
-        if there or back:
-            one_way_to = None
-            if there != back:
-                one_way_to = second if there else first
-            return RegionLink(link.ends, link.round_trip_us, is_cut, not is_cut, one_way_to, fault.text)
-    return None
-
-
-def _hits_direction(fault: CutView, source: RegionView, target: RegionView) -> bool:
-    if separates(fault, source.name, target.name):
-        return True
-    pairs = set(product(source.nodes, target.nodes))
-    return bool(pairs) and pairs.issubset(fault.links)
+@lru_cache(16)
+def links_between(regions: tuple[str, ...], trips: tuple[RoundTrip, ...]) -> tuple[RegionLink, ...]:
+    return tuple(RegionLink((regions.index(trip.one), regions.index(trip.other)), trip.time_us) for trip in trips)

@@ -1,5 +1,6 @@
 """Build, run and revise, as a player does."""
 
+import re
 from contextlib import asynccontextmanager
 
 import pytest
@@ -14,7 +15,9 @@ from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.views.wording.designs import describe_relocations
 from tests.placement.support import example_level, open_level
+from tests.random_input.events import drag_events
 from tests.support.players import playing
+from tests.support.raw_input import send
 from tests.support.result_screen import result_on_screen
 
 pytestmark = pytest.mark.slow
@@ -39,10 +42,10 @@ async def choose(player, offer):
 
 
 async def click_button(player, label, region_index, times=1):
-    """Click a button of one of three regions on an 80-column map."""
-    _, y = player.where("▝[-]")
-    x = str(player.text).splitlines()[y].index(label, 27 * region_index)
-    await player.click_at((x + 1, y), times)
+    """Click a button of one of three regions."""
+    y, row = next((y, row) for y, row in enumerate(str(player.text).splitlines()) if row.count("[-]") == 3)
+    region_starts = [match.start() for match in re.finditer(re.escape("[-]"), row)]
+    await player.click_at((row.index(label, region_starts[region_index]) + 1, y), times)
 
 
 def design(offer, placement, *moves, seed="VAN"):
@@ -75,6 +78,30 @@ async def test_clicks_build_a_design_and_draw_a_fault(tmp_path):
         await player.click("US cut off")
         assert tr("placement.side", number=1, machines=5) in player.text
         assert player.app.campaign.knobs("raft") == {"place": "asia:2 eu:2 us:1", "leader": "eu"}
+
+
+async def test_repeated_clicks_hit_one_button_although_its_region_fills_up(tmp_path):
+    async with designing(tmp_path, open_level()) as player:
+        await click_button(player, "[+]", 2, times=5)
+        assert player.app.campaign.placement == (("asia", 0), ("eu", 0), ("us", 5))
+        narrow_x, _ = player.where("▸US")
+        await player.press(PREVIOUS_REGION, NEXT_REGION)
+        assert player.where("▸US")[0] < narrow_x, "then the region grows with its machines"
+
+
+async def test_dragging_moves_a_machine_and_the_leader_keeps_its_crown(tmp_path):
+    async with designing(tmp_path, open_level(strategies={"raft": {"leader": "asia"}})) as player:
+        await send(player, drag_events(player.where("♙ n2"), player.where("▗EU")))
+        assert player.app.campaign.knobs("raft") == {"place": "asia:4 eu:1 us:0", "leader": "asia"}
+        await send(player, drag_events(player.where("♛ n1"), player.where("▗US")))
+        assert player.app.campaign.knobs("raft") == {"place": "asia:3 eu:1 us:1", "leader": "us"}
+
+
+@pytest.mark.parametrize("target", ["♙ n3", "CHOOSE"], ids=["its own region", "off the map"])
+async def test_a_drag_that_reaches_no_other_region_changes_nothing(tmp_path, target):
+    async with designing(tmp_path, open_level(strategies={"raft": {}, "crdt": {}})) as player:
+        await send(player, drag_events(player.where("♙ n2"), player.where(target)))
+        assert player.app.screen.design.draft.placement == (("asia", 5), ("eu", 0), ("us", 0))
 
 
 async def test_a_shift_does_not_start_with_machines_in_hand_and_escape_puts_them_back(tmp_path):
@@ -118,8 +145,10 @@ async def test_five_machines_in_one_region_fit_the_smallest_screen(tmp_path, lan
     set_language(language)
     async with designing(tmp_path, example_level("five-machines")) as player:
         await choose(player, "raft")
-        await player.press(PUT_DOWN, PUT_DOWN, PUT_DOWN, SHOW_FAULT)
-        assert all(text in player.text for text in ("[-] 5 [+]", "♛ n1", "♙ n5"))
+        await player.press(PUT_DOWN, PUT_DOWN, PUT_DOWN)
+        assert "[-] 5 [+]" in player.text
+        await player.press(SHOW_FAULT)
+        assert all(text in player.text for text in ("♛ n1", "♙ n5"))
         assert not player.app.screen.body.show_vertical_scrollbar
 
 

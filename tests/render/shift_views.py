@@ -11,7 +11,7 @@ from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import CommandLineState, RenderState, RoutePreview, TargetHint
 from capgame.views.copy_picture import CopyPicture, CustomerView, Mark, Part, Scale
 from capgame.views.fault_places import FaultPlace
-from capgame.views.region_links import RegionLink
+from capgame.views.region_links import RoundTrip
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.pictures import reported_pictures
 from capgame.views.shift.view import (
@@ -90,9 +90,9 @@ def mesh(*names: str) -> tuple[tuple[str, str], ...]:
     return tuple(combinations(names, 2))
 
 
-def distances(regions: int, *round_trips_ms: int) -> tuple[RegionLink, ...]:
-    pairs = zip(combinations(range(regions), 2), round_trips_ms, strict=True)
-    return tuple(RegionLink(ends, ms * 1000) for ends, ms in pairs)
+def distances(regions: str, *round_trips_ms: int) -> tuple[RoundTrip, ...]:
+    pairs = zip(combinations(regions.split(), 2), round_trips_ms, strict=True)
+    return tuple(RoundTrip(*ends, ms * 1000) for ends, ms in pairs)
 
 
 def both_ways(*pairs: tuple[str, str]) -> tuple[tuple[str, str], ...]:
@@ -151,7 +151,7 @@ def first_cut() -> ShiftView:
             flight(now, "n1", "n3", 0.5, lost=True), flight(now, "n3", "n1", 0.5, "vote", True),
             flight(now, "n3", "n2", 0.2, "vote", True),
         ),
-        links=mesh("n1", "n2", "n3"), region_links=distances(2, 80),
+        links=mesh("n1", "n2", "n3"), round_trips=distances("us eu", 80),
         headline=Headline(
             "EU IS REFUSED", "trouble",
             "n3 is alone and may not answer: 10 of 10 requests a second.",
@@ -237,7 +237,7 @@ def fork() -> ShiftView:
             flight(now, "n4", "n5", 0.4), flight(now, "n5", "n4", 0.7, "ack"), flight(now, "n1", "n4", 0.4, lost=True),
             flight(now, "n1", "n5", 0.22), flight(now, "n4", "n1", 0.4, "ack", True),
         ),
-        links=mesh("n1", "n2", "n3", "n4", "n5"), region_links=distances(2, 60),
+        links=mesh("n1", "n2", "n3", "n4", "n5"), round_trips=distances("east west", 60),
         headline=Headline(
             "TWO PRIMARIES", "trouble",
             "n1 and n4 both take writes. When the cut heals, one side’s are thrown away: 9 so far.",
@@ -301,7 +301,7 @@ def three_regions() -> ShiftView:
             CutView("us | eu | ap", "regions", (("us",), ("eu",), ("ap",)), both_ways(*apart), 2_300_000),
         ),
         flights=(flight(now, "n1", "n2", 0.5), flight(now, "n4", "n5", 0.5, "vote"), flight(now, "n6", "n4", 0.5)),
-        links=mesh(*names), region_links=distances(3, 80, 150, 180),
+        links=mesh(*names), round_trips=distances("us eu ap", 80, 150, 180),
         headline=Headline("ALL APART", "trouble", "three islands. us has a majority; eu is refused, 30 a second."),
         seconds=seconds((22, 90, 0, 0, 0), (12, 80, 4, 6, 1), (14, 40, 4, 46, 0)),
         timeline_rows=rows(
@@ -354,7 +354,7 @@ def one_region() -> ShiftView:
         flights=(
             flight(now, "n1", "n2", 0.5), flight(now, "n4", "n1", 0.4, "vote"), flight(now, "n4", "n3", 0.5, "vote"),
         ),
-        links=mesh("n1", "n2", "n3", "n4", "n5"), region_links=(),
+        links=mesh("n1", "n2", "n3", "n4", "n5"), round_trips=(),
         headline=Headline(
             "HALF DEAF", "trouble",
             "n4 hears nothing from n1 but is heard: it keeps asking for votes, and term follows term.",

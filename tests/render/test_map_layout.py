@@ -9,12 +9,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from capgame.render.map.layout import MapShape, compute_layout, min_map_height, region_spans
-from tests.render.shift_views import distances
+from capgame.views.region_links import RegionLink
 
 
 def shape_of(counts, **options):
     regions = tuple((f"r{i}", tuple(f"n{i}{j}" for j in range(count))) for i, count in enumerate(counts))
-    return MapShape(regions, distances(len(counts), *[20] * (len(counts) * (len(counts) - 1) // 2)), **options)
+    links = tuple(RegionLink(ends, 20_000) for ends in combinations(range(len(counts)), 2))
+    return MapShape(regions, links, **options)
 
 
 def cells(rect):

@@ -45,7 +45,7 @@ def many(regions: int, nodes: int) -> ShiftView:
         groups=tuple(replace(view.groups[0], name=name, region=name, asks=asks) for name in names),
         cuts=(CutView("all", "regions", tuple((name,) for name in names), (), 1_000_000),),
         links=tuple((cluster[0].name, node.name) for node in cluster[1:]),
-        region_links=distances(regions, *[20] * (regions * (regions - 1) // 2)),
+        round_trips=distances(" ".join(names), *[20] * (regions * (regions - 1) // 2)),
     )
 
 

@@ -48,13 +48,13 @@ class _Grid(NamedTuple):
     """Chips in rows, in the middle of `area`. Rows are one apart if there is room."""
 
     area: Rect
-    count: int
+    chips: int
     columns: int
     is_spread: bool  # the spare room goes between the chips, and not around them
 
     @property
     def rows(self) -> int:
-        return math.ceil(self.count / self.columns)
+        return math.ceil(self.chips / self.columns)
 
     def widest(self, height: int) -> int:
         """Return the greatest width that chips of this height can have; 0 if they don't fit."""
@@ -73,7 +73,7 @@ class _Grid(NamedTuple):
             row_gap = max(row_gap, spare_rows // self.rows)
         left = self.area.x + (spare_columns - column_gap * (self.columns - 1)) // 2
         top = self.area.y + (spare_rows - row_gap * (self.rows - 1)) // 2
-        cells = (divmod(index, self.columns) for index in range(self.count))
+        cells = (divmod(index, self.columns) for index in range(self.chips))
         return [
             Rect(left + column * (width + column_gap), top + row * (height + row_gap), width, height)
             for row, column in cells

@@ -25,7 +25,7 @@ from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_chip_walls, draw_walls
 from capgame.render.map.workload_panel import draw_workload_strip
 from capgame.render.state import RenderState
-from capgame.views.region_links import links_with_faults
+from capgame.views.shift.link_faults import links_with_faults
 from capgame.views.shift.view import ShiftView
 
 MapLayer = Callable[[Canvas, ShiftView, RenderState, MapLayout], None]

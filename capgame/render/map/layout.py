@@ -237,7 +237,7 @@ def _chip_style(shape: MapShape, body_rows: int) -> ChipStyle:
 def _customer_rows(shape: MapShape, spare_rows: int, *, compact: bool) -> int:
     if spare_rows < 0:
         return 1
-    if not compact or (shape.is_design and spare_rows > 1):
+    if not compact or (shape.is_design and spare_rows > 0):
         return _TALL_CUSTOMER_ROWS
     return _CUSTOMER_ROWS
 

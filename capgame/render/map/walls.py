@@ -16,7 +16,7 @@ from itertools import pairwise, product
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.map.layout import MapLayout
 from capgame.render.state import RenderState
-from capgame.views.region_links import separates
+from capgame.views.shift.link_faults import separates
 from capgame.views.shift.view import CutView, ShiftView
 
 CROSSABLE_WALL = "╏"

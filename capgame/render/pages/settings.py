@@ -11,7 +11,7 @@ from capgame.render.map.cluster_map import draw_map
 from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.render.state import RenderState
 from capgame.render.text import pad
-from capgame.views.region_links import RegionLink
+from capgame.views.region_links import RoundTrip
 from capgame.views.shift.view import (
     AttentionView,
     BudgetUsage,
@@ -83,7 +83,7 @@ SAMPLE_VIEW = ShiftView(
         FlightView("n1", "n3", "data", _SAMPLE_NOW_US - 40_000, _SAMPLE_NOW_US + 40_000, lost=True),
     ),
     links=_SAMPLE_LINKS, headline=Headline("", "calm", ""), log=(), seconds=(), faults=(), moves=(), verbs=(), knobs=(),
-    region_links=(RegionLink((0, 1), 80_000),),
+    round_trips=(RoundTrip("us", "eu", 80_000),),
 )  # fmt: skip
 
 

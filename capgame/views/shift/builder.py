@@ -14,7 +14,7 @@ from capgame.levels.campaign import position_label
 from capgame.levels.sections.display import ScreenDetail
 from capgame.views.claims import ServedInARow
 from capgame.views.forecast.builder import forecast_view
-from capgame.views.region_links import calm_links
+from capgame.views.region_links import round_trips
 from capgame.views.shift.aftermath import describe_assumed_recovery, recovery_bar
 from capgame.views.shift.budgets import (
     ProjectionLookup,
@@ -91,7 +91,7 @@ def build_shift_view(
         cuts=state.cuts,
         flights=state.flights,
         links=state.links,
-        region_links=calm_links(level.cluster),
+        round_trips=round_trips(level.cluster),
         headline=with_move_feedback(headline, session, state) if pictures else headline,
         log=state.pager,
         seconds=state.seconds,

@@ -25,7 +25,7 @@ from capgame.views.copy_picture import CopyPicture, CustomerView
 from capgame.views.fault_places import FaultPlace
 from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
-from capgame.views.region_links import RegionLink
+from capgame.views.region_links import RegionLink, RoundTrip, links_between
 from capgame.views.request_path import PathView
 from capgame.views.requests import RequestsView
 from capgame.views.store_picture import StorePicture
@@ -463,7 +463,7 @@ class ShiftView:
     shows_everything: bool = False  # the player has asked for all details
     requests: RequestsView | None = None  # in the playground
     most_stars: int = 0  # those beyond `stars` are open: later traffic or the hidden cause decides
-    region_links: tuple[RegionLink, ...] = ()  # without their faults, which `cuts` and `noise` have
+    round_trips: tuple[RoundTrip, ...] = ()  # between each two regions, without faults
     stores: Mapping[str, StorePicture] = field(default_factory=dict)  # by node; empty unless they are to be drawn
     timeline_rows: tuple[RegionOutcomes, ...] = ()  # one for each of `regions`
     knob_words: tuple[tuple[str, str], ...] = ()  # (name, what it does at its value) for `shown_knobs`
@@ -473,6 +473,11 @@ class ShiftView:
     def is_experiment(self) -> bool:
         """Whether this is a playground without traffic, whose clock goes from step to step."""
         return self.requests is not None and self.requests.is_experiment
+
+    @property
+    def region_links(self) -> tuple[RegionLink, ...]:
+        """The links between the regions, without the faults that `cuts` and `noise` have."""
+        return links_between(tuple(region.name for region in self.regions), self.round_trips)
 
     def copy_at(self, node: str) -> CopyPicture | None:
         return next((picture for picture in self.copies if picture.node == node), None)
