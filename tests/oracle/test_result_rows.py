@@ -18,7 +18,7 @@ from capgame.views.timeline.finished import result_timeline
 from tests.support.result_screen import result_on_screen
 
 METER = r"([█·]+)┃(█*) +([\d,.]+|broken)"
-ROW = re.compile(rf"{METER} +(?:{METER}( pts)?|✕.*?) +(lost|[★☆]{{3}}) +(\d+)")
+ROW = re.compile(rf"{METER} +(?:{METER}( pts)?|✕.*?) +(lost|[★☆]{{3}}) *([+×]?[\d.]*)")
 SAMPLE = ("overbooked", "opening-night", "first-cut")
 LEVELS = [
     pytest.param(level.id, marks=pytest.mark.slow if level.id in SAMPLE else pytest.mark.soak)
@@ -36,6 +36,23 @@ def check_meter(bar, spill, spent, budget):
     assert abs(bar.count("█") - len(bar) * min(1, spent / budget)) <= 1
 
 
+def check_score(figure, result):
+    """A capped score gives way to the excess over the budgets, or to nothing if a contract is broken."""
+    if result.score != 499:
+        assert int(figure) == result.score
+        return
+    parts = result.products or [result]
+    if any("broken" in part.contracts.values() for part in parts):
+        assert not figure
+        return
+    slos = [slo for part in parts for slo in (part.uptime, part.truth) if slo.spent > slo.budget]
+    excess = sum((slo.spent - slo.budget) / (slo.budget or 1) for slo in slos)
+    if figure.startswith("+"):
+        assert 0 <= int(figure) - 100 * excess < 1
+    else:
+        assert float(figure.removeprefix("×")) == pytest.approx(1 + excess, rel=0.06)
+
+
 def check_row(line, run, product, limits):
     bar, spill, failed, harm_bar, harm_spill, harm, in_points, stars, score = ROW.search(line).groups()
     service = next(service for service in run.judged.services if service.name == product)
@@ -46,7 +63,8 @@ def check_row(line, run, product, limits):
     assert number(failed) == pytest.approx(missed, abs=0.1)
     assert allowed - 1 < limits[0] < allowed + 0.1
     check_meter(bar, spill, missed, allowed)
-    assert (stars == "lost", stars.count("★"), int(score)) == (not run.result.won, run.result.stars, run.result.score)
+    assert (stars == "lost", stars.count("★")) == (not run.result.won, run.result.stars)
+    check_score(score, run.result)
 
     prices = [float(charge.price) for charge in service.judge.charges if charge.price]
     budget = sum(weights) * (1_000_000 - rules.truth_ppm) / 1_000_000

@@ -21,7 +21,8 @@ def verdict_text(report: DebriefView, remark: str = "") -> StyledText:
     stars = stars_text(report.stars, hollow=report.rewound)
     if report.rewound and report.stars:  # in many fonts ✧ looks like the ☆ of a star that was missed
         stars = [stars, " ", Span(tr("verdict.hollow-count", stars=report.stars), "ok")]
-    score = [" ", stars, Span(f" {report.score}", bold=True)]
+    figure = str(report.score) if report.in_place_of_score is None else report.in_place_of_score
+    score = [" ", stars, Span(f" {figure}" if figure else "", bold=True)]
     return [tag, score if report.is_finished else "", [COLUMN, remark] if remark else ""]
 
 

@@ -26,6 +26,7 @@ from capgame.render.text import clip, clip_middle, first_that_fits, pad, text_wi
 from capgame.views.briefing.plan import plan_knobs
 from capgame.views.debrief.trade_off import ChartAxes, chart_axes, describe_hidden_loss
 from capgame.views.wording.designs import describe_relocations
+from capgame.views.wording.scores import describe_overspending, overspent_label
 
 MAX_SCORE = 1000
 BAR_GLYPHS = " ▁▂▃▄▅▆▇█"
@@ -132,7 +133,7 @@ def draw_dial(canvas: Canvas, what_if: WhatIf, measured: Measurements) -> None:
 def _draw_row_heads(canvas: Canvas, figures_y: int, points: list[PlayPoint | None], axes: ChartAxes) -> int:
     """Name the rows of figures, and put a legend level with the top of the best run over budget. Return their width."""
     heads = (tr("whatif.score"), tr("tradeoff.uptime"), axes.harm.name if axes.harm else "")
-    nearest_miss = max((point.merit for point in points if point and _overspent_label(point)), default=0)
+    nearest_miss = max((point.merit for point in points if point and overspent_label(point)), default=0)
     legend = tr("whatif.over-legend") if nearest_miss else ""
     width = min(HEADS_WIDTH_MAX, max(map(text_width, (*heads, legend))))
     for y, head in enumerate(heads, figures_y):
@@ -179,7 +180,7 @@ def _draw_figures(canvas: Canvas, column: Rect, point: PlayPoint | None, axes: C
     if is_own and eighths >= 8:
         you = pad(tr("tradeoff.you"), bar_width, str.center)
         canvas.put(bar_x, base - 1, you, palette.background, palette.text, bold=True)
-    mark = "★" * point.stars or _overspent_label(point) or "✕"
+    mark = "★" * point.stars or overspent_label(point) or "✕"
     top = first_that_fits(column.width - 1, PLAYER_MARKER * is_own + mark) or mark
     canvas.put(column.x, y, _centred(top, column), palette.you if is_own else palette.data)
     uptime = (
@@ -201,7 +202,7 @@ def selected_result(what_if: WhatIf, measured: Measurements) -> StyledText:
         gain = tr("whatif.as-played") if point is own else tr("whatif.gain", gain=point.score - own.score)
         parts.append(Span(gain, "ok" if point.score > own.score else "muted"))
     notes = [
-        tr("whatif.over", share=f"{math.ceil(100 * point.overspent):,}%") if point.overspent else "",
+        describe_overspending(point),
         describe_hidden_loss(point),
         *describe_relocations(what_if.placed_moves),
         *(tr("whatif.refused", move=move, why=why) for move, why in point.refused_moves),
@@ -212,14 +213,6 @@ def selected_result(what_if: WhatIf, measured: Measurements) -> StyledText:
 
 def _axes(what_if: WhatIf, measured: Measurements) -> ChartAxes:
     return chart_axes(what_if.config, list(filter(None, measured.values())))
-
-
-def _overspent_label(point: PlayPoint) -> str:
-    """Format in four cells by how much a run exceeded its budgets. Empty if it didn't, or if it broke a contract."""
-    if point.broken_count or not point.overspent:
-        return ""
-    percent = math.ceil(100 * point.overspent)
-    return f"+{percent}%" if percent < 100 else f"×{min(999, 1 + point.overspent):.{int(point.overspent < 8.9)}f}"
 
 
 def _window(count: int, size: int, selected: int) -> range:

@@ -270,9 +270,11 @@ class DebriefScreen(WidgetScreen):
         enter_retries = self._returns_to_move and not self._hides_cause
         first_step = "retry" if enter_retries else "go_on"
         extra = "servers" if self._backend else "case"
-        if self._has_placement and self._result.stars == 3:  # the second step is then not the way to the design
+        if not self._has_placement:
+            return first_step, self._second_step, "what_if", extra, "details", "help"
+        if self._result.stars == 3:  # the second step is then not the way to the design
             extra = "plan"
-        return first_step, self._second_step, "what_if", extra, "details", "help"
+        return first_step, self._second_step, "what_if", "share", extra, "details", "help"
 
     @property
     def _second_step(self) -> str:

@@ -22,6 +22,7 @@ from capgame.views.shift.budget_usage import uptime_units
 from capgame.views.wording.correctness import format_figure, format_limit, format_total
 from capgame.views.wording.designs import design_label, name_with_design
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
+from capgame.views.wording.scores import is_capped, overspent_label
 
 
 @dataclass(frozen=True, slots=True)
@@ -187,5 +188,7 @@ def _deserves_row(best: PlayPoint, view: TradeOffView) -> bool:
 def _verdict(play: PlayPoint) -> str:
     if play.outcome is RunOutcome.PENDING:
         return tr("result.so-far")
+    if is_capped(play):
+        return f"{tr('result.lost')} {overspent_label(play):>3}"
     stars = "★" * play.stars + "☆" * (3 - play.stars) if play.won else tr("result.lost")
     return f"{stars} {play.score:>3}"

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from capgame.analyses.account.items import Account
 from capgame.analyses.correctness import CorrectnessUsage
+from capgame.analyses.reruns.outcome import TrialOutcome
 from capgame.game.config import find_offer
 from capgame.game.results.schema import (
     RunResult,
@@ -43,6 +44,7 @@ from capgame.views.debrief.notes import count_harms, describe_hidden_costs, illu
 from capgame.views.shift.view import MoveMark
 from capgame.views.timeline.finished import result_timeline
 from capgame.views.timeline.view import TimelineView
+from capgame.views.wording.scores import describe_overspending, is_capped
 
 
 @dataclass(frozen=True, slots=True)
@@ -162,6 +164,7 @@ class DebriefView:
     cause: str = ""  # tonight's hidden cause, in a level with several
     other_causes: int = 0
     rewound: bool = False  # the player rewound, so the stars are drawn hollow
+    in_place_of_score: str | None = None  # how far a loss was from a win, if the cap on its score hides that
 
     @property
     def is_finished(self) -> bool:
@@ -199,6 +202,7 @@ def debrief_view(
     result = run.result
     account = account or Account()
     end = describe_ending(run)
+    outcome = TrialOutcome(result)
     first_win = result.won and best is None and not watched
     offers = offer_views(run, unlocked, fresh=first_win)
     return DebriefView(
@@ -208,6 +212,7 @@ def debrief_view(
         seed=result.seed,
         outcome=result.outcome,
         score=result.score,
+        in_place_of_score=describe_overspending(outcome) if is_capped(outcome) else None,
         stars=result.stars,
         stars_at=level.stars_at,
         best=best,
