@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from capgame.game.service import Service
+from capgame.sim.geography import Geography
 from capgame.strategies.knob import NodeName
+from capgame.strategies.latency import BaselineLatency
 from capgame.strategies.strategy import implements
 
 
@@ -12,11 +14,16 @@ def latency_at_node_us(service: Service, group: str, node: str, f: str, leader: 
 
     A caller that has looked up the current `leader` may pass it, which saves asking every node again.
     """
-    strategy = service.config.strategy
     geography = service.cluster.geography
     round_trip_us = geography.client_rtt_us[geography.groups[group], geography.nodes[node]]
+    return round_trip_us + baseline_at_node(service, geography, node, f, leader).total_us
+
+
+def baseline_at_node(service: Service, geography: Geography, node: str, f: str, leader: str = "") -> BaselineLatency:
+    """Return that latency in a given `geography`, without the customers' trip. It is 0 if the strategy can't say."""
+    strategy = service.config.strategy
     if not implements(strategy, "asked"):
-        return round_trip_us  # a lower bound
+        return BaselineLatency(0)  # a lower bound
     leader = leader or service.leader_name()
     leads = {name: leader for name, knob in strategy.knobs.items() if isinstance(knob, NodeName)}
-    return round_trip_us + strategy.asked(geography, {**service.cluster.knobs, **leads}, node, f).total_us
+    return strategy.asked(geography, {**service.cluster.knobs, **leads}, node, f)

@@ -17,7 +17,7 @@ from capgame.sim.monitor import MonitorReport
 from capgame.sim.requests import Ok, Ping, Read, Refused, Unsure, Vitals, Write
 from capgame.sim.stream import StreamAck, StreamSegment
 from capgame.strategies.latency import round_trip_us
-from capgame.strategies.progress import MessageKind, MessageKinds, Tally, Timer
+from capgame.strategies.progress import MessageKind, MessageKinds, Quorum, Tally, Timer
 from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.stored import ReadVersions, Stored
 from capgame.values.log import LogEntry
@@ -150,6 +150,13 @@ class ReplicaInspector:
         """Return the node that collects replies for an operation, and those that it has or had when it answered.
 
         `messages` are the operation's own, so far. Return None if it waits for no replica.
+        """
+        return None
+
+    def quorum(self, name: str, op: Operation) -> Quorum | None:
+        """Return the replicas that a running node would now need for such a request; None if it needs no others.
+
+        This is not asked of a strategy that works `by_majority`.
         """
         return None
 

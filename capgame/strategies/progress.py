@@ -38,6 +38,14 @@ class Tally(NamedTuple):
     needed: int
 
 
+class Quorum(NamedTuple):
+    """The replicas that a node asks for a request, and how many of them must answer. It may be one of them."""
+
+    name: str  # "majority", or what the replies are for: "read" or "write"
+    nodes: tuple[str, ...]
+    needed: int
+
+
 def log_message_kind(entries: Sequence[LogEntry]) -> MessageKind:
     """Classify a leader's batch. An entry without a command is the one with which a leader opens its term."""
     if not entries:

@@ -84,7 +84,7 @@ def list_harms(session):
         harms += [HarmedRequest(product, None, op.group, op.at) for op in failed]
         for charge in judge.charges:
             op = _request(judge, charge.anomaly.operations[0])
-            harms.append(HarmedRequest(product, _family(charge.anomaly.kind), op.group, op.at))
+            harms.append(HarmedRequest(product, _family(charge.anomaly.kind), _region(judge, op), op.at))
     return Counter(harms)
 
 
@@ -108,7 +108,7 @@ def _product_adds_up(account, night, service, result):
     for item in account.items:
         requests = [_request(service.judge, op_id) for op_id in item.operations]
         times = [op.at for op in requests]
-        yield from differs("the regions", set(item.regions), {op.group for op in requests})
+        yield from differs("the regions", set(item.regions), {_region(service.judge, op) for op in requests})
         yield from differs("the times", (item.first_us, item.last_us), (min(times), max(times)))
 
 
@@ -117,7 +117,7 @@ def count_gone(item, night, harms):
     kind = _family(item.kind)
     judge = Truth(night.run.judged).service(item.product).judge
     requests = [_request(judge, op_id) for op_id in item.operations]
-    own = Counter(HarmedRequest(item.product, kind, op.group, op.at) for op in requests)
+    own = Counter(HarmedRequest(item.product, kind, _region(judge, op), op.at) for op in requests)
     by_total = _count_kind(night.changed.without(()), item) - _count_kind(harms, item)
     if item.kind is AnomalyKind.REFUND:  # one that another node took is still the same refund
         return by_total, by_total
@@ -165,6 +165,14 @@ def _is_same(frozen, fault):
 def _request(judge, op_id):
     op = judge.history.operations[op_id - 1]
     return _request(judge, op.part_of) if op.part_of else op
+
+
+def _region(judge, op):
+    """A refund concerns whoever reserved that ticket."""
+    if op.id not in judge.ticket_refunds:
+        return op.group
+    sales = (sale for sale in judge.history.operations if sale.f == "reserve")
+    return next(sale.group for sale in sales if (sale.key, sale.value) == (op.key, op.value))
 
 
 def _family(kind):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.history.operation import OK
 from capgame.checkers.history.recorded import RecordedHistory
@@ -9,6 +11,7 @@ from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
 from capgame.values.declined_failover import FailoverObstacle
 from capgame.values.sequential import READ_OPERATIONS
+from tests.oracle.accounts import count_gone, list_harms
 from tests.oracle.truth import Truth
 
 MODEL_AND_INITIAL = {
@@ -71,6 +74,26 @@ def promoted_nobody(item, night):
         name = service.config.begins + name
         if night.result.knobs[name] != value and f"tune {name} {value}" not in tuned:
             yield f"{name} was never {value}"
+
+
+def nobody_promoted(item, night):
+    """The primary must have stayed the same, and a promotion must do what is said when a script makes it."""
+    missed = item.failover
+    earlier = [name for at, name in night.watched.takeovers(item.product) if at <= item.median_us]
+    if earlier[-1] != missed.primary:
+        yield f"{earlier[-1]} was the primary"
+    if missed.promotion is None:
+        _, state = night.watched.moments(item.product, item.median_us, item.median_us)[0]
+        if state.machines[missed.primary].running:
+            yield "the primary was running"
+        return
+    script = [*night.result.script, replace(missed.promotion.move, at=missed.promotion.at_us).line]
+    run = replace(night.choices, moves=tuple(script)).run(night.level, until_us=night.result.stopped_us, traced=False)
+    if missed.promotion.wins != (run.result.won and not night.result.won):
+        yield f"with the promotion, the shift is {run.result.outcome}"
+    gone, _ = count_gone(item, night, list_harms(run.judged))
+    if not missed.promotion.wins and not 0.8 * gone <= missed.promotion.saved <= 1.2 * gone:
+        yield f"the promotion saves {gone}"
 
 
 def failed_over(change, item, night):

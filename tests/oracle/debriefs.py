@@ -10,6 +10,7 @@ from capgame.analyses.account import reasons
 from capgame.analyses.account.investigation import observed_account
 from capgame.analyses.cap_labels import run_label
 from capgame.checkers.history.operation import OK
+from capgame.game.results.schema import Takeover
 from capgame.game.runs import ScoredRun
 from capgame.render.report.summary import summarize_run
 from capgame.strategies.cap import CapLabel
@@ -27,7 +28,7 @@ from capgame.views.analysis.claims import (
 from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.notes import result_items
 from tests.oracle.accounts import CAUSE_CHECKS, ChangedNights, adds_up
-from tests.oracle.causes import dirty_reads_behind, failed_over, promoted_nobody
+from tests.oracle.causes import dirty_reads_behind, failed_over, nobody_promoted, promoted_nobody
 from tests.oracle.facts import differs
 from tests.oracle.mechanisms import mechanism_at_work
 from tests.oracle.named_nodes import did_as_said
@@ -98,8 +99,10 @@ def _check_observations(account, night, report):
             report.add("DirtyReadsBehind", view.text, dirty_reads_behind(item, night))
         if isinstance(item.failover, reasons.NoFailover):
             report.add("PromotedNobody", view.text, promoted_nobody(item, night))
+        if isinstance(item.failover, reasons.NoPromotion):
+            report.add("NobodyPromoted", view.text, nobody_promoted(item, night))
         change = item.failover.earlier if isinstance(item.failover, reasons.NoFailover) else item.failover
-        if change:
+        if isinstance(change, Takeover):
             report.add("FailedOver", view.text, failed_over(change, item, night))
 
 

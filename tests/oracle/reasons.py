@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from statistics import median
+from dataclasses import replace
+from functools import partial
 
 from capgame.analyses.account import reasons
 from capgame.analyses.account.obstacles import ObstacleKind
 from capgame.checkers.history.operation import FAIL, OK
+from capgame.strategies.quorum.messages import HintedPut, ReplicaGet, ReplicaPut
 from tests.oracle.explained import ExplainedRequests
 
 RECENT_US = 10_000_000
@@ -19,6 +21,9 @@ class FailedRequests(ExplainedRequests):
     def states_during(self, op):
         ended = op.at + op.deadline_us if op.ended is None else op.ended
         return [moment for _, moment in self.watched.moments(self.product, op.at, ended)]
+
+    def flights_during(self, op):
+        return self.watched.flights(self.product, op.at, op.ended or op.at + op.deadline_us)
 
     def ever(self, holds, asked=None):
         """Return whether `holds(op, moment)` was true while some explained request, to `asked` if given, was open."""
@@ -153,11 +158,119 @@ def _share_exhausted(reason, requests):
 
 def _too_far(reason, requests):
     asked = [op for op in requests.explained if op.asked == reason.node]
-    if not asked or reason.takes_us <= reason.deadline_us:
-        yield f"no request to {reason.node} took too long"
-    times = [op.ended - op.at for op in asked if op.completion is OK]
-    if times and median(times) < JITTER * reason.takes_us:
-        yield f"they took {median(times)} us"
+    if not asked:
+        yield f"no request went to {reason.node}"
+    times = sorted(op.ended - op.at for op in asked if op.completion is OK)
+    if times and times[-1] < JITTER * reason.takes_us:
+        yield f"they took at most {times[-1]} us"
+    if reason.takes_us <= reason.deadline_us and not (times and 2 * reason.takes_us > times[0]):
+        yield f"distance took less than half of {times}"
+    if reason.median_us is not None:
+        yield from _late(reason, requests)
+    if sum(leg.round_trip_us for leg in reason.legs) > reason.takes_us:
+        yield "the legs take longer than the whole way"
+    for leg in reason.legs:
+        if not any(_took_leg(leg, reason, op, requests) for op in asked):
+            yield f"no request to {reason.node} had to go {leg}"
+
+
+def _took_leg(leg, reason, op, requests):
+    """Return whether a request needed this round trip, by the cluster's state and by the messages that were sent."""
+    geography = requests.service.cluster.geography
+    regions = {**geography.nodes, **{f"c:{group}": region for group, region in geography.groups.items()}}
+    distances = geography.rtt_us[leg.source, leg.target], geography.client_rtt_us[leg.source, leg.target]
+    flights = requests.flights_during(op)
+    crossing = [
+        one for one in flights if (regions.get(one.source), regions.get(one.target)) == (leg.source, leg.target)
+    ]
+    if leg.round_trip_us not in distances or not crossing:
+        return False
+    states = requests.states_during(op)
+    match leg.kind:
+        case reasons.LegKind.REPLICA:
+            return (regions[f"c:{op.group}"], regions[op.asked]) == (leg.source, leg.target)
+        case reasons.LegKind.LEADER:
+            leaders = {name for state in states for name, machine in state.machines.items() if _leads(machine)}
+            return any(regions[leader] == leg.target for leader in leaders)
+        case reasons.LegKind.QUORUM:
+            servers = {flight.source for flight in crossing if flight.source in geography.nodes}
+            return any(_lacks_nearer_quorum(leg, reason, op, requests, server) for server in servers)
+
+
+def _lacks_nearer_quorum(leg, reason, op, requests, server):
+    geography = requests.service.cluster.geography
+    replicas = _replicas_asked(op, requests, server) or geography.nodes
+    nearer = [name for name in replicas if geography.rtt_us[leg.source, geography.nodes[name]] < leg.round_trip_us]
+    for state in requests.states_during(op):
+        able = [name for name in nearer if state.machines[name].running]
+        able = [name for name in able if not _is_silenced(requests, state, server, name)]
+        if len(able) < _quorum_size(reason.quorum, state, server, replicas):
+            return True
+    return False
+
+
+def _quorum_size(name, state, server, replicas):
+    if name == "majority":
+        status = state.machines[server].status
+        return len((status and status.voters) or replicas) // 2 + 1
+    if "r" in state.knobs:
+        return min(len(replicas), state.knobs[name[0]])
+    return len(replicas) if state.knobs["replication"] == "sync" else 1 + state.knobs["acks"]
+
+
+def _replicas_asked(op, requests, coordinator):
+    """Return the replicas that a Dynamo coordinator asked for a request, itself included; none for other protocols."""
+    polls = [one for one in requests.flights_during(op) if isinstance(one.body, ReplicaGet | ReplicaPut | HintedPut)]
+    polls = [one for one in polls if one.source == coordinator and op.key in one.body.key]
+    if not polls:
+        return set()
+    asked = {one.target for one in polls if (one.body.poll, one.sent_us) == (polls[0].body.poll, polls[0].sent_us)}
+    cluster = requests.service.cluster
+    return asked if len(asked) == min(cluster.knobs["n"], len(cluster.copies)) else {coordinator, *asked}
+
+
+def _copies_together(reason, requests):
+    regions = requests.service.cluster.geography.nodes
+
+    def lost_them(op):
+        replicas = _replicas_asked(op, requests, op.asked)
+        together = [name for name in replicas if regions[name] == reason.region]
+        if (len(together), len(replicas)) != (reason.count, reason.total):
+            return False
+        return any(all(is_gone(state, op, name) for name in together) for state in requests.states_during(op))
+
+    def is_gone(state, op, name):
+        return not state.machines[name].running or _is_silenced(requests, state, op.asked, name)
+
+    if reason.total - reason.count >= reason.needed:
+        yield "the other copies were enough"
+    if not requests.ever(lambda _, state: min(reason.total, state.knobs[reason.needed_for[0]]) == reason.needed):
+        yield f"a {reason.needed_for} needed another number"
+    if 2 * sum(map(lost_them, requests.explained)) <= len(requests.explained):
+        yield f"most of these keys had not lost {reason.count} copies in {reason.region}"
+
+
+def _slow_quorum(reason, requests):
+    def needs_slow_replica(node, op, state):
+        replicas = _replicas_asked(op, requests, node) or requests.service.cluster.members
+        in_reach = [name for name in replicas if state.machines[name].running and not is_cut(state, node, name)]
+        quick = [name for name in in_reach if not _is_sluggish(state.machines[name])]
+        return not state.machines[node].slow and len(quick) < reason.needed <= len(in_reach)
+
+    for node in reason.nodes:
+        if not requests.ever(partial(needs_slow_replica, node)):
+            yield f"{node} was slow itself, or had a quorum of {reason.needed} without a slow replica"
+    for node, trouble in reason.troubles:
+        if not requests.ever(partial(_was_troubled, node, trouble)):
+            yield f"{node} was not {trouble} for any of these requests"
+
+
+def _was_troubled(node, trouble, _op, state):
+    return _has_trouble(state, node, trouble)
+
+
+def _is_sluggish(machine):
+    return machine.slow or machine.queue_length > 1 or machine.status.catching_up
 
 
 def _late(reason, requests):
@@ -184,6 +297,8 @@ def _overlong_job(reason, requests):
 CHECKS = {
     reasons.Blocked: _blocked,
     reasons.TooFewReplicas: _too_few_replicas,
+    reasons.CopiesTogether: _copies_together,
+    reasons.SlowQuorum: _slow_quorum,
     reasons.NoReplicaInReach: _no_replica_in_reach,
     reasons.BadLink: _bad_link,
     reasons.ShareExhausted: _share_exhausted,
@@ -200,6 +315,10 @@ def failed_as_said(item, night):
     yield from CHECKS[type(item.reason)](item.reason, requests)
     if item.explanation.detour:
         yield from _missed_detour(item.explanation.detour, requests)
+    if second := item.explanation.second:
+        if set(second.operations) & set(item.explanation.operations):
+            yield "a request has both reasons"
+        yield from failed_as_said(replace(item, explanation=second), night)
 
 
 def _missed_detour(detour, requests):

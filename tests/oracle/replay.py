@@ -74,6 +74,12 @@ class WatchedNight:
                 identities.update(self._taken_in(product, flight))
         return identities
 
+    def flights(self, product, since_us, until_us):
+        """Return the messages that were sent in a period."""
+        return [
+            flight for flight in map(Flight._make, self._flights[product]) if since_us <= flight.sent_us <= until_us
+        ]
+
     def first_arrivals(self, product, key):
         """Return when each value of a register first reached a replica from its customer."""
         arrivals = {}

@@ -14,11 +14,14 @@ from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.obstacles import Obstacle, ObstacleKind, Trouble
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
+from capgame.sim.moves import Move
 from tests.oracle import named_nodes
 from tests.oracle import reasons as failure_checks
+from tests.oracle.causes import nobody_promoted
 from tests.oracle.debriefs import Night, check_reasons
 from tests.oracle.mechanisms import CASES
 from tests.oracle.report import Report
+from tests.support.design_levels import row_of_towns, two_halls
 from tests.support.three_regions import hide_write_order, overlapping_writes
 from tests.support.two_regions import CRASH, CUT, NODES_ONLY, small
 
@@ -111,3 +114,42 @@ def test_the_theorem_is_caught_where_the_majority_was_in_reach(monkeypatch):
     monkeypatch.setattr(builder, "is_due_to_theorem", lambda *_: True)
     assert not false_kinds(small(CUT), strategy="raft")
     assert false_kinds(small(NODES_ONLY), strategy="raft") == {"theorem"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "leg",
+    [
+        reasons.Leg(reasons.LegKind.LEADER, "far", "near", 150_000),
+        reasons.Leg(reasons.LegKind.LEADER, "home", "far", 150_000),
+        reasons.Leg(reasons.LegKind.QUORUM, "far", "home", 160_000),
+        reasons.Leg(reasons.LegKind.REPLICA, "home", "far", 160_000),
+    ],
+    ids=["the wrong region", "the wrong distance", "a nearer majority", "the wrong replica"],
+)
+def test_a_false_leg_is_caught(monkeypatch, leg):
+    find = failures.find_distance
+    monkeypatch.setattr(failures, "find_distance", lambda *given: replace(find(*given), legs=(leg,)))
+    assert false_kinds(row_of_towns("is: raft, leader: n3")) == {"reason: TooFar"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "reason",
+    [reasons.CopiesTogether("east", 2, 3, 2, "read"), reasons.SlowQuorum(("n1",), (("n3", Trouble.BACKLOG),), 2)],
+)
+def test_a_false_flaw_of_a_quorum_is_caught(monkeypatch, reason):
+    monkeypatch.setattr(failures, "_find_reasons", lambda *_: [reason])
+    level = two_halls("is: quorum, n: 3, r: 2, w: 2, sloppy: off", "{at: 1s, crash: west}")
+    assert false_kinds(level) == {f"reason: {type(reason).__name__}"}
+
+
+@pytest.mark.slow
+def test_a_promotion_that_would_not_have_won_is_caught():
+    level = row_of_towns("is: primary-backup, primary: n2", "{at: 1s, crash: near}")
+    run = run_level(level, traced=False)
+    item = account_of(run).items[0]
+    too_late = reasons.Promotion(Move("promote", ("n1",)), 7_000_000, item.count, wins=True)
+    false_item = replace(item, failover=reasons.NoPromotion("n2", too_late))
+    assert not list(nobody_promoted(item, Night(level, run)))
+    assert list(nobody_promoted(false_item, Night(level, run)))

@@ -26,9 +26,9 @@ Callers start at `investigation.account_of`. The data is in `items`, `causes` an
 2. Find causes. `attribution` decides which reruns to make, with `omissions` for clean-ups, `sufficiency` for causes
    that are each enough, and `completion` for those that are not. `budget` limits the reruns, `nights` plays them, and
    `comparison` says which harms are gone. The results are `findings`.
-3. Find reasons. `failures` explains failed requests, with `obstacles`, `true_state`, `detours` and `agreement`.
-   `wrong_answers` explains charges, with `evidence`, `register_history` and `fallbacks`. `failovers` adds what the
-   cluster did by itself.
+3. Find reasons. `failures` explains failed requests, with `obstacles`, `true_state`, `distance`, `quorums`, `detours`
+   and `agreement`. `wrong_answers` explains charges, with `evidence`, `register_history` and `fallbacks`. `failovers`
+   adds what the cluster did by itself, and `promotions` tries the failover that nobody made.
 4. Report. `builder` makes items of the findings and their reasons, and ranks them. `theorem` says for which of them the
    CAP theorem was the obstacle.
 """

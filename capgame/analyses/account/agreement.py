@@ -71,8 +71,7 @@ class Agreement:
 
     def _has_harmless_slow_node(self, reason: Reason) -> bool:
         """A slow node may still be quick enough, so it is a reason only if its fault is a cause."""
-        troubles = reason.obstacle.troubles if isinstance(reason, reasons.Blocked) else ()
-        slow_nodes = [node for node, trouble in troubles if trouble is Trouble.SLOW]
+        slow_nodes = [node for node, trouble in reasons.troubles_in(reason) if trouble is Trouble.SLOW]
         return not all(any(_troubles(cause, node, Trouble.SLOW) for cause in self._named) for node in slow_nodes)
 
 
@@ -83,7 +82,10 @@ def likeness(reason: Reason) -> Hashable:
             return obstacle.kind, frozenset(trouble for _, trouble in obstacle.troubles)
         case reasons.Refusal(error):
             return reason_code(error) or error
-        case reasons.TooFewReplicas(needed=needed):  # "a write needs 2" doesn't explain the reads that need 3
+        case reasons.CopiesTogether(region=region, count=count, needed=needed):
+            return type(reason).__name__, region, count, needed
+        case reasons.TooFewReplicas(needed=needed) | reasons.SlowQuorum(needed=needed):
+            # "A write needs 2" doesn't explain the reads that need 3.
             return type(reason).__name__, needed
         case _:
             return type(reason).__name__
@@ -138,10 +140,10 @@ def _needs_fault_or_move(reason: Reason) -> bool:
     """Return whether a reason can only come from a fault or a move, like a node that is down or frozen."""
     if isinstance(reason, reasons.Refusal):
         return reason_code(reason.error) in (*SWITCHES, ReasonCode.DISK_FULL)
+    if troubles := reasons.troubles_in(reason):
+        return any(trouble is not Trouble.BACKLOG for _, trouble in troubles)
     if not isinstance(reason, reasons.Blocked):
-        return isinstance(reason, reasons.TooFewReplicas | reasons.NoReplicaInReach)
-    if reason.obstacle.troubles:
-        return any(trouble is not Trouble.BACKLOG for _, trouble in reason.obstacle.troubles)
+        return isinstance(reason, reasons.TooFewReplicas | reasons.CopiesTogether | reasons.NoReplicaInReach)
     return reason.obstacle.kind not in (ObstacleKind.LEADER_CHANGES, ObstacleKind.NO_LEADER)
 
 

@@ -13,6 +13,7 @@ from capgame.analyses.account.comparison import Comparison
 from capgame.analyses.account.harms import Harm
 
 EVENT_BUDGET = 250_000  # 20 to 40 nights of most main levels, and a few seconds of waiting after the longest
+PROMOTIONS_PART = 0.25  # of that, on top, to try the promotion that nobody made
 MAX_RERUNS = 40  # each costs at least `EVENT_BUDGET` divided by this
 
 # Plays the night without some causes, up to a time. It returns None if that run crashes.

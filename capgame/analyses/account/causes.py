@@ -34,7 +34,7 @@ class MoveCause:
 
 @dataclass(frozen=True, slots=True)
 class Omission:
-    """A move that the player didn't make in time after a heal: a replay, or one that `undoes` an earlier move."""
+    """A move that the player didn't make in time: a promotion, a replay, or one that `undoes` an earlier move."""
 
     at_us: int
     until_us: int  # when the next fault needs the earlier move again, or else the end of the shift
@@ -42,6 +42,7 @@ class Omission:
     undoes: MoveCause | None = None
     healed_us: int = 0  # from when on the move was due
     made_late: MoveCause | None = None  # the player's own move to the same effect
+    is_submitted: bool = False  # a rerun submits it as the player would, instead of carrying it out at once for free
 
 
 Cause = FaultCause | MoveCause | Omission

@@ -52,6 +52,7 @@ class RerunHarms:
     broken_contracts: frozenset[str]
     events: int  # the session's count at its end
     errors: Mapping[HarmKey, str]
+    is_won: bool = False  # it is a level's whole shift, and kept every limit and contract
 
     @classmethod
     def of(cls, harms: Iterable[Harm], until_us: int, events: int) -> RerunHarms:
@@ -81,6 +82,7 @@ class Comparison:
     failure_counts: Counter[str]  # of the whole rerun, by product
     spared: Set[Harm] = frozenset()  # the same request came to no such harm
     displaced: Set[Harm] = frozenset()  # in a group that the rerun harms only at quite other times
+    is_won: bool = False  # the rerun
 
     def requiring_in_place(self, harms: Set[Harm]) -> Comparison:
         """Return the comparison in which these harms are gone if they were displaced."""
@@ -155,6 +157,7 @@ class HarmGroups:
             failure_counts=Counter(key.product for key, _ in rerun.harms if key.family == FAILED),
             spared={harm for difference in differences for harm in difference.spared},
             displaced=displaced,
+            is_won=rerun.is_won,
         )
 
     def _differences(self, rerun: RerunHarms, decided: Sequence[Harm], until_us: int) -> list[_Difference]:

@@ -15,13 +15,15 @@ from __future__ import annotations
 import statistics
 from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 
 from capgame.analyses.account import reasons
 from capgame.analyses.account.agreement import SWITCHES, Agreement, likeness
 from capgame.analyses.account.causes import Causes
 from capgame.analyses.account.detours import common_detour, find_detour
-from capgame.analyses.account.findings import calm_until_us
+from capgame.analyses.account.distance import explains, find_distance, find_server
+from capgame.analyses.account.findings import SPLIT_MIN_COUNT, SPLIT_MIN_PART, calm_until_us
 from capgame.analyses.account.items import Item
 from capgame.analyses.account.obstacles import (
     STOPPED,
@@ -32,11 +34,12 @@ from capgame.analyses.account.obstacles import (
     lateness_obstacles,
     peer_trouble,
 )
+from capgame.analyses.account.quorums import slow_quorum, small_quorum
 from capgame.analyses.account.reasons import Explanation, Reason
 from capgame.analyses.account.true_state import read_cluster
 from capgame.checkers.history.operation import OK, Operation
-from capgame.game.distance import latency_at_node_us
 from capgame.game.inspection import ask
+from capgame.game.results.latency import measure_latency
 from capgame.game.scoring.refusals import ResponseStatus, measure_lateness, response_status
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -45,7 +48,7 @@ from capgame.i18n.reasons import ReasonCode, as_reason, reason_code
 from capgame.runtime.user_errors import print_notice
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.strategies.latency import majority_round_trip_us
-from capgame.values.sequential import BLIND_UPDATES, READ, READ_OPERATIONS, WRITE
+from capgame.values.sequential import READ_OPERATIONS
 
 ELECTION_TIMEOUT_KNOB = "election-timeout"  # by name, so that a run on another strategy doesn't import Raft
 # These errors say only that somebody gave up, and not what they were waiting for.
@@ -57,6 +60,7 @@ class FailureLog:
 
     def __init__(self) -> None:
         self._reasons: dict[tuple[str, int], tuple[Reason, ...]] = {}  # by product and operation, the likeliest first
+        self._earlier: dict[tuple[str, int], tuple[Reason, ...]] = {}  # before the last change while it was open
         self._states: dict[tuple[str, int], ClusterState] = {}  # when each was seen to have failed
         self._detours: dict[tuple[str, int], reasons.MissedDetour | None] = {}
         self._leaderless: dict[str, bool] = {}  # by product: whether the previous sample saw that it had no leader
@@ -70,15 +74,25 @@ class FailureLog:
             was_leaderless = self._leaderless.pop(service.name, False) or not service.cluster.leaderships
             if not failed:
                 continue
-            try:
+            with _optional():
                 state = read_cluster(service, session.nemesis)
                 self._leaderless[service.name] = state.lacks_leader
                 # A leader may have stepped down only after a request had ended, as in a transfer.
                 since_previous = replace(state, lacks_leader=state.lacks_leader and was_leaderless)
                 self._note_reasons(service, state, [op for op in failed if op.completion is None])
                 self._note_reasons(service, since_previous, [op for op in failed if op.completion is not None])
-            except Exception as error:  # the hooks of a user's strategy may raise, and a reason is optional
-                print_notice(tr("account.no-reasons", why=repr(error)))
+
+    def sample_open(self, session: Session) -> None:
+        """Note what is in the way of the requests that are still open. Call it after `sample`, before a change.
+
+        A request that fails just after a fault has ended may have spent nearly all of its time waiting on that fault.
+        """
+        for service in session.services:
+            if self._open[service.name]:
+                with _optional():
+                    state = read_cluster(service, session.nemesis)
+                    for op in self._open[service.name]:
+                        self._earlier[service.name, op.id] = tuple(_find_reasons(service, state, op))
 
     def explain(
         self, item: Item, operations: Sequence[Operation], suspects: Causes, calm_errors: Iterable[str]
@@ -98,13 +112,14 @@ class FailureLog:
                 if reason := agreement.accept(candidate, op):
                     alike[likeness(reason)][op.id] = reason
                     break
-        commonest = max(alike.values(), key=len, default={})
+        commonest, *others = sorted(alike.values(), key=len, reverse=True) or [{}]
         if not reasons.is_worth_naming(len(commonest), len(operations)):
             return None
         is_partial = reasons.is_partial(len(commonest), len(operations))
         reason = _typical(commonest, operations)
         detours = [self._detours.get((item.product, op.id)) for op in operations]
-        return Explanation(reason, tuple(commonest), is_partial, common_detour(detours))
+        second = _second_explanation(reason, others, operations)
+        return Explanation(reason, tuple(commonest), is_partial, common_detour(detours), second)
 
     def symptom(self, product: str, op: Operation) -> Hashable:
         """Return a key for a request's likeliest reason, which is equal for requests that failed in the same way."""
@@ -113,9 +128,7 @@ class FailureLog:
     def troubled_nodes(self, product: str, op: Operation) -> list[str]:
         """Return the nodes whose state was in a failed request's way."""
         reason = next(self._evident_candidates(product, op), None)
-        if not isinstance(reason, reasons.Blocked):
-            return []
-        return [node for node, _ in reason.obstacle.troubles]
+        return [node for node, _ in reasons.troubles_in(reason)]
 
     def _evident_candidates(self, product: str, op: Operation) -> Iterator[Reason]:
         """Yield the candidates that need no rerun to confirm them. Many requests get across a bad link."""
@@ -123,7 +136,9 @@ class FailureLog:
 
     def _candidates(self, product: str, op: Operation) -> Iterator[Reason]:
         """Yield a failed request's possible reasons: those noted at the time, then what its own outcome says."""
-        yield from self._reasons.get((product, op.id), ())
+        for reason in (*self._reasons.get((product, op.id), ()), *self._earlier.get((product, op.id), ())):
+            if not isinstance(reason, reasons.TooFar) or explains(reason, op):
+                yield reason
         if response_status(op) is ResponseStatus.LATE:
             yield reasons.Late(0, op.deadline_us)  # `_typical` measures them together
         elif op.why and reason_code(op.why) not in SYMPTOMS:
@@ -151,8 +166,8 @@ class FailureLog:
         known: dict[Hashable, tuple[Reason, ...]] = {}
         detours: dict[Hashable, reasons.MissedDetour | None] = {}
         for op in failed:
-            stock = op.key if reason_code(op.why) is ReasonCode.NO_SHARE else ""
-            situation = op.group, op.asked, op.f, op.completion, op.why, stock
+            depends_on_key = reason_code(op.why) is ReasonCode.NO_SHARE or service.inspector.reads_from_quorum
+            situation = op.group, op.asked, op.f, op.completion, op.why, op.key if depends_on_key else ""
             if situation not in known:
                 known[situation] = tuple(_find_reasons(service, state, op))
                 detours[situation] = find_detour(service, state, op)
@@ -161,35 +176,49 @@ class FailureLog:
             self._states[service.name, op.id] = state
 
 
+@contextmanager
+def _optional() -> Iterator[None]:
+    """Turn an exception into a notice. The hooks of a user's strategy may raise, and a reason is optional."""
+    try:
+        yield
+    except Exception as error:
+        print_notice(tr("account.no-reasons", why=repr(error)))
+
+
 def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Iterator[Reason]:
     """Yield what in the cluster's set-up or state can have made a request fail or be late, the likeliest first."""
     if service.workload.hold_us >= op.deadline_us:
         yield reasons.OverlongJob(service.workload.hold_us, op.deadline_us)
     if reason_code(op.why) in SWITCHES:  # the rest matters only if the request would have failed without that move
         yield reasons.Refusal(op.why)
-    if op.asked not in state.nodes:
-        return
-    assert op.asked is not None
+    if op.asked is not None and op.asked in state.nodes:
+        yield from _reasons_at(service, state, op, op.asked)
+
+
+def _reasons_at(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
+    """Yield the possible reasons that depend on the `node` to which a request went, the likeliest first."""
     if reason_code(op.why) is ReasonCode.NO_SHARE:
-        yield from _exhausted_share(service, op.asked, op.key)
+        yield from _exhausted_share(service, node, op.key)
+    distance = find_distance(service, state, op, node)
     if op.completion is OK:
-        yield from _distance(service, state, op, op.asked)
-        obstacles = lateness_obstacles(state, op.group, [op.asked])
+        if distance and distance.is_beyond_deadline:
+            yield distance
+        obstacles = lateness_obstacles(state, op.group, [node])
     elif reason_code(op.why) is ReasonCode.OVERLOADED:  # it was turned away before any other obstacle could matter
-        obstacles = lateness_obstacles(state, op.group, [op.asked])
+        obstacles = lateness_obstacles(state, op.group, [node])
     else:
         yield from _short_timeout(service)
         yield from _too_few_running(service, state)
-        yield from _small_quorum(service, state, op, op.asked)
-        obstacles = failure_obstacles(state, op.group, [op.asked], timed_out=True)  # reruns confirm a bad link
-    is_isolated = all(state.is_cut(CLIENT_PREFIX + op.group, node) for node in service.cluster.copies)
+        yield from small_quorum(service, state, op, node)
+        obstacles = failure_obstacles(state, op.group, [node], timed_out=True)  # reruns confirm a bad link
+    is_isolated = all(state.is_cut(CLIENT_PREFIX + op.group, name) for name in service.cluster.copies)
     if is_isolated and service.level.cluster.client_failover:
         yield reasons.NoReplicaInReach()
     for obstacle in _in_way_of_reads(obstacles) if op.f in READ_OPERATIONS else obstacles:
         yield _as_reason(service, state, obstacle)
-    is_unanswered = not op.why or reason_code(op.why) in SYMPTOMS
-    if op.completion is not OK and is_unanswered:  # it would have been late anyway
-        yield from _distance(service, state, op, op.asked)
+    yield from slow_quorum(service, state, op, find_server(service, state, op, node))
+    if distance and (not op.why or reason_code(op.why) in SYMPTOMS):  # a refusal has a reason of its own
+        yield distance
 
 
 def _in_way_of_reads(obstacles: Iterable[Obstacle]) -> list[Obstacle]:
@@ -208,16 +237,6 @@ def _exhausted_share(service: Service, node: str, key: str) -> Iterator[Reason]:
         return
     region = service.cluster.machines[node].region
     yield reasons.ShareExhausted(node, region, elsewhere, service.workload.words.money, wiped)
-
-
-def _distance(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
-    """Yield a reason if distance alone makes the operation miss its deadline at `node`."""
-    if node not in state.members or op.group not in service.cluster.geography.groups:
-        return
-    is_read = op.f in READ_OPERATIONS
-    takes_us = latency_at_node_us(service, op.group, node, READ if is_read else WRITE)
-    if takes_us > op.deadline_us:
-        yield reasons.TooFar(node, is_read, takes_us, op.deadline_us)
 
 
 def _short_timeout(service: Service) -> Iterator[Reason]:
@@ -243,24 +262,6 @@ def _too_few_running(service: Service, state: ClusterState) -> Iterator[Reason]:
     if counts and all(2 * count <= len(voters) for voters, count in counts.items()):
         voters, count = next(iter(counts.items()))
         yield _lack_of_majority(service, "", count, len(voters))
-
-
-def _small_quorum(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
-    """Yield a reason if every node has every key, and the coordinator reaches fewer than R or W of them."""
-    knobs = service.cluster.knobs
-    read_quorum = knobs.get("r")
-    write_quorum = knobs.get("w")
-    if not (isinstance(read_quorum, int) and isinstance(write_quorum, int)):
-        return
-    if not service.inspector.reads_from_quorum or knobs.get("n") != len(state.members):
-        return
-    reads_first = op.f not in BLIND_UPDATES or knobs.get("conflict") == "siblings"
-    is_read = op.f in READ_OPERATIONS or (reads_first and read_quorum > write_quorum)
-    needed = read_quorum if is_read else write_quorum
-    running = [name for name in state.members if state.nodes[name].outage not in STOPPED]
-    reached = sum(not state.is_cut(node, name) for name in running)
-    if node in running and reached < needed and service.is_connected(op.group, node):
-        yield reasons.TooFewReplicas(node, reached, len(state.members), needed, READ if is_read else WRITE)
 
 
 def _as_reason(service: Service, state: ClusterState, obstacle: Obstacle) -> Reason:
@@ -289,12 +290,34 @@ def _silent_peer(state: ClusterState, op: Operation) -> Iterator[Reason]:
         yield reasons.Blocked(Obstacle(ObstacleKind.AWAITED_PEERS, (op.asked,), ((peer, trouble),)))
 
 
+def _second_explanation(
+    first: Reason, others: Iterable[Mapping[int, Reason]], operations: Sequence[Operation]
+) -> Explanation | None:
+    """Return the commonest of the `others` that covers many requests, if it or the `first` is a flaw of the design.
+
+    That answers were late adds nothing to any reason.
+    """
+    for alike in others:
+        if len(alike) < max(SPLIT_MIN_COUNT, SPLIT_MIN_PART * len(operations)):
+            break
+        second = _typical(alike, operations)
+        is_about_design = isinstance(first, reasons.DesignFlaw) or isinstance(second, reasons.DesignFlaw)
+        if is_about_design and not isinstance(second, reasons.Late):
+            return Explanation(second, tuple(alike), is_partial=True)
+    return None
+
+
 def _typical(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> Reason:
     """Return the commonest of some like reasons, with the median of a figure that varies."""
     [(reason, _)] = Counter(alike.values()).most_common(1)
     if isinstance(reason, reasons.Late):
         median_ms, deadline_ms, _ = measure_lateness([op for op in operations if op.id in alike])
         return reasons.Late(1000 * median_ms, 1000 * deadline_ms)
+    if isinstance(reason, reasons.TooFar):
+        return _typical_distance(alike, operations)
+    if isinstance(reason, reasons.SlowQuorum):
+        nodes = {other.nodes[0] for other in alike.values() if isinstance(other, reasons.SlowQuorum)}
+        return replace(reason, nodes=tuple(sorted(nodes)))
     if isinstance(reason, reasons.ShareExhausted):
         shares = [share for share in alike.values() if isinstance(share, reasons.ShareExhausted)]
         [(node, _)] = Counter(share.node for share in shares).most_common(1)
@@ -304,6 +327,16 @@ def _typical(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> Re
     if isinstance(reason, reasons.Blocked) and reason.obstacle.is_at_asked_node:
         return replace(reason, obstacle=_with_all_asked_nodes(reason.obstacle, alike.values()))
     return reason
+
+
+def _typical_distance(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> reasons.TooFar:
+    """Return the commonest way of some requests, with the median time of the answers that came by it."""
+    distances = {op_id: reason for op_id, reason in alike.items() if isinstance(reason, reasons.TooFar)}
+    [(legs, _)] = Counter(distance.legs for distance in distances.values()).most_common(1)
+    same_way = {op_id: distance for op_id, distance in distances.items() if distance.legs == legs}
+    [(typical, _)] = Counter(same_way.values()).most_common(1)
+    with_deadline = (op for op in operations if op.id in same_way and op.deadline_us == typical.deadline_us)
+    return replace(typical, median_us=measure_latency(with_deadline).median_us)
 
 
 def _with_all_asked_nodes(typical: Obstacle, alike: Iterable[Reason]) -> Obstacle:

@@ -167,7 +167,7 @@ def _decided_us(anomaly: Anomaly, shift: range) -> int:
 
 
 def _key(service: Service, family: str, op: Operation) -> HarmKey:
-    return HarmKey(service.name, family, op.group, op.f in READ_OPERATIONS, op.at)
+    return HarmKey(service.name, family, service.judge.customer_group(op), op.f in READ_OPERATIONS, op.at)
 
 
 def _family(kind: AnomalyKind) -> str:

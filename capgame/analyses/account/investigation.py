@@ -7,7 +7,7 @@ from contextlib import closing
 from dataclasses import replace
 
 from capgame.analyses.account.attribution import attribute
-from capgame.analyses.account.budget import EVENT_BUDGET, RerunBudget
+from capgame.analyses.account.budget import EVENT_BUDGET, PROMOTIONS_PART, RerunBudget
 from capgame.analyses.account.builder import AccountBuilder
 from capgame.analyses.account.causes import Causes
 from capgame.analyses.account.comparison import Comparison, HarmGroups
@@ -15,6 +15,7 @@ from capgame.analyses.account.findings import Finding
 from capgame.analyses.account.harms import read_harms
 from capgame.analyses.account.items import Account, Basis
 from capgame.analyses.account.nights import LevelNight, Night
+from capgame.analyses.account.promotions import with_missed_promotion
 from capgame.analyses.account.recording import Recording
 from capgame.analyses.account.suspects import list_omissions, list_prime_suspects, list_suspects
 from capgame.analyses.reruns.steps import Steps, finish
@@ -127,7 +128,9 @@ class Investigation:
         free = [harm for harm in self._harms if not (harm.cost or harm.broken_contracts)]
         costly = [harm for harm in self._harms if harm.cost or harm.broken_contracts]
         findings = attribute(self._groups.split(costly), self._suspects, self._omissions, budget, self._prime_suspects)
-        return self._builder.build([*findings, Finding(free, Basis.POOLED)])
+        account = self._builder.build([*findings, Finding(free, Basis.POOLED)])
+        extra = RerunBudget(measure, self._recording.events_by, int(PROMOTIONS_PART * self._events))
+        return with_missed_promotion(account, self._recording, extra)
 
     def _measure(self, without: Causes, until_us: int) -> Comparison | None:
         """Compare the run with a rerun `without` some causes, which is played only once. Return None if it crashes."""

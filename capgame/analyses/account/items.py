@@ -7,7 +7,7 @@ from decimal import Decimal
 from enum import Enum, StrEnum, auto
 
 from capgame.analyses.account.causes import Causes, Omission
-from capgame.analyses.account.reasons import Explanation, NoFailover, Reason
+from capgame.analyses.account.reasons import Explanation, NoFailover, NoPromotion, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.history.operation import Operation
 from capgame.game.results.schema import Takeover
@@ -53,7 +53,7 @@ class Item:
     anomalies: tuple[Anomaly, ...] = ()  # those of `operations`, if they were charged
     broken_contracts: tuple[str, ...] = ()
     explanation: Explanation | None = None
-    failover: Takeover | NoFailover | None = None  # what the cluster did by itself, or declined to do
+    failover: Takeover | NoFailover | NoPromotion | None = None  # one that the cluster made by itself, or nobody did
     needs_partition: bool = False  # the CAP theorem was the obstacle (`theorem.py`)
     first_operation: Operation | None = field(default=None, compare=False, repr=False)
     began_in_calm: bool = True  # before the night's first fault or move

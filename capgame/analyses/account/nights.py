@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Protocol
 
 from capgame.analyses.account.causes import Causes, FaultCause, MoveCause, Omission
 from capgame.analyses.account.comparison import RerunHarms
-from capgame.analyses.account.harms import read_harms
+from capgame.analyses.account.harms import AFTER_SETTLING, read_harms
 from capgame.analyses.account.recording import Recording
 from capgame.analyses.reruns.checkpoints import Checkpoints
 from capgame.analyses.reruns.rerun import Rerun
@@ -100,12 +100,18 @@ class LevelNight:
 
 
 def clean_up_hooks(causes: Causes) -> Iterator[tuple[int, SessionHook]]:
-    """Yield timed hooks that make the omitted moves among some causes, at no cost in attention."""
+    """Yield timed hooks that make the omitted moves among some causes. A clean-up costs no attention."""
     for cause in causes:
-        if isinstance(cause, Omission):
+        if isinstance(cause, Omission) and cause.is_submitted:
+            yield cause.at_us, partial(_submit, cause.move)
+        elif isinstance(cause, Omission):
             yield cause.at_us, partial(_carry_out, cause.move)
             if cause.undoes and cause.until_us < cause.undoes.until_us:  # the next fault needs that move again
                 yield cause.until_us, partial(_carry_out, cause.undoes.move)
+
+
+def _submit(move: Move, session: Session) -> None:
+    session.operator.submit(move)
 
 
 def _carry_out(move: Move, session: Session) -> None:
@@ -122,4 +128,6 @@ async def _play_rest(script: _Script, session: Session) -> RerunHarms:
     rerun.advance(min(script.until_us, script.shift.stop))
     if script.until_us > script.shift.stop:
         finish(rerun.settle_steps(script.until_us))
-    return RerunHarms.of(read_harms(session, script.shift), script.until_us, session.timeline.events)
+    harms = RerunHarms.of(read_harms(session, script.shift), script.until_us, session.timeline.events)
+    is_finished = script.until_us == AFTER_SETTLING and script.shift.stop == session.duration
+    return replace(harms, is_won=is_finished and all(service.judge.meters.tally.holds for service in session.services))

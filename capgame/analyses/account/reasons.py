@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from enum import StrEnum
 
-from capgame.analyses.account.obstacles import Obstacle
+from capgame.analyses.account.obstacles import Obstacle, Trouble
 from capgame.game.results.schema import Takeover
+from capgame.sim.moves import Move
 from capgame.sim.nemesis.faults import Fault
 from capgame.values.declined_failover import DeclinedFailover
 
@@ -44,6 +46,26 @@ class TooFewReplicas:
 
 
 @dataclass(frozen=True, slots=True)
+class CopiesTogether:
+    """A key had `count` of its `total` copies in one region. None of those was in reach, and the rest were too few."""
+
+    region: str
+    count: int
+    total: int
+    needed: int
+    needed_for: str  # "read" or "write"
+
+
+@dataclass(frozen=True, slots=True)
+class SlowQuorum:
+    """`nodes` were healthy and reached enough replicas, but only by counting some of the slow ones in `troubles`."""
+
+    nodes: tuple[str, ...]
+    troubles: tuple[tuple[str, Trouble], ...]
+    needed: int
+
+
+@dataclass(frozen=True, slots=True)
 class ShortTimeout:
     """The election timeout was no longer than any node's round trip to a majority."""
 
@@ -78,14 +100,40 @@ class ExpiredLease:
     ttl_us: int
 
 
+class LegKind(StrEnum):
+    """What a request went to another region for."""
+
+    REPLICA = "replica"  # the one that its customer asked
+    LEADER = "leader"
+    QUORUM = "quorum"  # the farthest replica of the nearest quorum
+
+
+@dataclass(frozen=True, slots=True)
+class Leg:
+    """A round trip between two regions on a request's way."""
+
+    kind: LegKind
+    source: str
+    target: str
+    round_trip_us: int
+
+
 @dataclass(frozen=True, slots=True)
 class TooFar:
-    """Distance alone made an operation at `node` miss its deadline."""
+    """Distance made an operation at `node` miss its deadline, or took most of the time of its late answer."""
 
     node: str
     is_read: bool
-    takes_us: int
+    takes_us: int  # by distance alone
     deadline_us: int
+    legs: tuple[Leg, ...] = ()  # in the order of the request's way, as far as they are known
+    leader_role: str = "leader"
+    quorum: str = ""  # what the last leg is for, if it is to a quorum: "majority", "read" or "write"
+    median_us: int | None = None  # of the late answers that went this way; None if none came
+
+    @property
+    def is_beyond_deadline(self) -> bool:
+        return self.takes_us > self.deadline_us
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,6 +200,8 @@ Reason = (
     Blocked
     | BadLink
     | TooFewReplicas
+    | CopiesTogether
+    | SlowQuorum
     | ShortTimeout
     | ShareExhausted
     | OverlongJob
@@ -162,6 +212,7 @@ Reason = (
     | Refusal
     | WrongData
 )
+DesignFlaw = TooFar | CopiesTogether | SlowQuorum  # these come from where the machines are
 
 
 @dataclass(frozen=True, slots=True)
@@ -186,6 +237,7 @@ class Explanation:
     operations: tuple[int, ...]
     is_partial: bool  # at least half of the examined operations have another reason, or none
     detour: MissedDetour | None = None  # if that holds for most of the item
+    second: Explanation | None = None  # for many of the other operations, if either reason is a `DesignFlaw`
 
 
 @dataclass(frozen=True, slots=True)
@@ -195,6 +247,31 @@ class NoFailover:
     first: DeclinedFailover
     until_us: int
     earlier: Takeover | None = None  # a failover that it had made before, if that bears on the item too
+
+
+@dataclass(frozen=True, slots=True)
+class Promotion:
+    """What came of a rerun in which the player submitted `move` at `at_us`."""
+
+    move: Move
+    at_us: int
+    saved: int  # of the item's requests
+    wins: bool  # a shift that was lost
+
+
+@dataclass(frozen=True, slots=True)
+class NoPromotion:
+    """Nobody replaced `primary` while a fault kept it from the customers, although a backup was running."""
+
+    primary: str
+    promotion: Promotion | None  # if a rerun showed that one would have helped
+
+
+def troubles_in(reason: Reason | None) -> tuple[tuple[str, Trouble], ...]:
+    """Return the nodes that a reason names for their state, each with that state."""
+    if isinstance(reason, Blocked):
+        return reason.obstacle.troubles
+    return reason.troubles if isinstance(reason, SlowQuorum) else ()
 
 
 def is_worth_naming(explained: int, total: int) -> bool:

@@ -36,11 +36,12 @@ class Recording:
         """Note the session's count of events, and the possible reasons of the requests that have just failed."""
         self._times.append(session.now)
         self._event_counts.append(session.timeline.events)
-        self.note_failures(session)
+        self.failures.sample(session, self.shift.start)
 
     def note_failures(self, session: Session) -> None:
         """Note only the reasons. Call this just before a change, which must not explain the failures before it."""
         self.failures.sample(session, self.shift.start)
+        self.failures.sample_open(session)
 
     def history_digest(self, *, is_stopped: bool) -> str:
         """Return the digest that the run's result has. That of a stopped run ends before its settling."""

@@ -352,6 +352,10 @@ class Judge:
         """The operations that clients requested, without their individual steps."""
         return [op for op in self.history.operations if not op.part_of and op.id not in self.ticket_refunds]
 
+    def customer_group(self, op: Operation) -> str:
+        """Return the group whose customer an operation is for. A refund is for the buyer, wherever it was sent from."""
+        return self.history.operations[self.ticket_refunds.get(op.id, op.id) - 1].group
+
     def audit(self, finals: FinalValues, promotions: Promotions) -> None:
         """Charge for acknowledged data that is missing from `finals`, without ending the run."""
         reader = self.workload.reader

@@ -14,7 +14,7 @@ from capgame.i18n import join_sentences, punctuate, tr
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.debrief.outcome import draw_outcome
 from capgame.render.flow import COLUMN, NEXT_LINE, StyledText
-from capgame.render.text import clip, text_width, wrap
+from capgame.render.text import clip, first_that_fits, text_width, wrap
 from capgame.views.account.items import POOL_MARK, ItemView, are_notable, describe_omitted, leading_items
 from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.view import DebriefView
@@ -84,9 +84,13 @@ def _blocks_with_omitted(canvas: Canvas, report: DebriefView, remark: str, pictu
         return blocks
     if is_full:
         blocks = _choose_blocks(canvas.blank(canvas.width, canvas.height - 1), report, remark, picture_rows)
-    text = describe_omitted(report.items, _shown_items(blocks))
-    if text_width(f"{POOL_MARK} {text}") > canvas.width:
-        text = tr("account.omitted-brief", count=len(report.items) - len(_shown_items(blocks)))
+    shown = _shown_items(blocks)
+    text = first_that_fits(
+        canvas.width - INDENT,
+        describe_omitted(report.items, shown),
+        describe_omitted(report.items, shown, with_reason=False),
+        tr("account.omitted-brief", count=len(report.items) - len(shown)),
+    )
     line = _Block([clip(f"{POOL_MARK} {text}", canvas.width)], canvas.palette.muted)
     after_items = max((index + 1 for index, block in enumerate(blocks) if block.indent), default=len(blocks))
     return [*blocks[:after_items], line, *blocks[after_items:]]

@@ -15,7 +15,7 @@ from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.render.text import hanging_indent, pad, text_width, wrap_document
 from capgame.values.units import WHOLE_PPM
-from capgame.views.account.items import describe_omitted, describe_theorem
+from capgame.views.account.items import describe_omitted, describe_theorem, leading_items
 from capgame.views.debrief.ending import describe_broken_limits
 from capgame.views.debrief.meters import FinalMeter, final_meters
 from capgame.views.debrief.notes import describe_first_case, names_sessions, result_items
@@ -79,6 +79,7 @@ def meter_lines(run: ScoredRun) -> list[str]:
 def item_lines(run: ScoredRun, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
     """Return the largest items. As in the details, a case is given unless the level has a simple screen."""
     views = result_items(run, account)
+    max_items = max(max_items, len(leading_items(views)))
     first_wrong = next((view for view in views if view.is_wrong_answer), None)
     lines = []
     for view in views[:max_items]:

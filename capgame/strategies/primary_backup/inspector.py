@@ -12,7 +12,7 @@ from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import DiscardedUpdate, LogInspector, normal_silence_us
 from capgame.strategies.primary_backup.admin import ALL_KEYS, serving_primary, writes_to_replay
 from capgame.strategies.primary_backup.failover import FailoverController
-from capgame.strategies.primary_backup.knobs import OLD_PRIMARY, PERSISTENCE, required_acks
+from capgame.strategies.primary_backup.knobs import OLD_PRIMARY, PERSISTENCE, READS, required_acks
 from capgame.strategies.primary_backup.messages import (
     MESSAGE_KINDS,
     ConfirmEpoch,
@@ -24,11 +24,12 @@ from capgame.strategies.primary_backup.messages import (
 from capgame.strategies.primary_backup.rejections import check_at_replica, check_at_witness
 from capgame.strategies.primary_backup.replica import ReplicaState
 from capgame.strategies.primary_backup.witness import WitnessNode
-from capgame.strategies.progress import Tally, Timer
+from capgame.strategies.progress import Quorum, Tally, Timer
 from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.stored import Stored, log_on_disk, stored_log
 from capgame.values.log import LogEntry
 from capgame.values.rejection import Rejection
+from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
 
 
 class PrimaryBackupInspector(LogInspector):
@@ -86,6 +87,16 @@ class PrimaryBackupInspector(LogInspector):
         silent_us = site.leader_unseen_us
         is_overdue = silent_us > normal_silence_us(self.cluster, name, PING_INTERVAL_US)
         return Timer("failover", max(0, site.detect_us - silent_us), site.detect_us, is_overdue)
+
+    def quorum(self, name: str, op: Operation) -> Quorum | None:
+        replica = self.component(name, ReplicaState)
+        nodes = self.cluster.copies
+        backups = required_acks(self.cluster.knobs, len(nodes) - 1)
+        if replica is None or replica.primary != name or not backups:
+            return None
+        if op.f not in READ_OPERATIONS:
+            return Quorum(WRITE, nodes, backups + 1)
+        return Quorum(READ, nodes, backups + 1) if READS.of(self.cluster.knobs) == "confirmed" else None
 
     def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
         exchange = Exchange(op, messages)

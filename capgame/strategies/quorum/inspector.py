@@ -11,7 +11,7 @@ from capgame.i18n import ReasonCode, reason_code, tr
 from capgame.sim.causality import SentMessage
 from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import ReplicaInspector, SettledCopy, is_register, reads_locally
-from capgame.strategies.progress import Tally
+from capgame.strategies.progress import Quorum, Tally
 from capgame.strategies.quorum.conflict import LWW, visible_state
 from capgame.strategies.quorum.coordinator import Coordinator
 from capgame.strategies.quorum.handoff import HintedHandoff, HintKey, stored_hints
@@ -28,7 +28,7 @@ from capgame.strategies.quorum.placement import RingPlacement
 from capgame.strategies.quorum.replica import QuorumReplica
 from capgame.strategies.quorum.store import VersionStore
 from capgame.strategies.stored import Hint, ReadVersions, Stamped, Stored, actor_node
-from capgame.values.sequential import READ_OPERATIONS
+from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
 from capgame.values.siblings import Sibling, VersionSet
 from capgame.values.vector import Dot, covers_dot
 
@@ -69,6 +69,22 @@ class QuorumInspector(ReplicaInspector):
         # The knob may have been tuned since the answer.
         needed = len(replied) if exchange.has_succeeded(first) else min(knob.of(cluster.knobs), homes)
         return first.source, Tally(name, tuple(node for node in cluster.copies if node in asked), replied, needed)
+
+    def quorum(self, name: str, op: Operation) -> Quorum | None:
+        """Return the larger quorum for an update that reads first, and None if its keys have different replicas."""
+        replica = self._replicas.get(name)
+        is_read = op.f in READ_OPERATIONS
+        if replica is None or (is_read and reads_locally(self.cluster, name)):
+            return None
+        placement, spec = replica.placement, self.cluster.sequential
+        keys = spec.keys(op.f, op.key, op.value)
+        replicas, *others = (tuple(sorted(placement.targets(key))) for key in keys)
+        if any(other != replicas for other in others):
+            return None
+        reads_first = not (spec.blind(op.f) and replica.store.by_clock)
+        if is_read or (reads_first and placement.needed(R) > placement.needed(W)):
+            return Quorum(READ, replicas, placement.needed(R))
+        return Quorum(WRITE, replicas, placement.needed(W))
 
     def explain_refusal(self, op: Operation) -> str:
         """Return a sentence if an update was refused because the read before it failed, which W has no part in."""

@@ -8,7 +8,7 @@ from decimal import Decimal
 from string import ascii_uppercase
 from types import MappingProxyType
 
-from capgame.analyses.account.agreement import SWITCHES
+from capgame.analyses.account.agreement import SWITCHES, likeness
 from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.harms import is_lost_after_diverging, is_only_unordered
 from capgame.analyses.account.items import Account, Basis, Item, Meter
@@ -97,10 +97,25 @@ def item_views(account: Account, level: Level, unit_prices: Mapping[str, Decimal
 
 
 def leading_items(items: Sequence[ItemView]) -> list[ItemView]:
-    """Return the few items that a result shows: the first, then those that cost much or break a contract. No pools."""
+    """Return the few items that a result shows: the first, then those that cost much or break a contract. No pools.
+
+    There are more than `MAX_LEADING_ITEMS` only if the rest would outweigh the first.
+    """
     named = [view for view in items if view.item.basis is not Basis.POOLED]
     notable = [view for view in named[1:] if are_notable([view])]
-    return [*named[:1], *notable][:MAX_LEADING_ITEMS]
+    leading = named[:1]
+    for view in notable:
+        if len(leading) >= MAX_LEADING_ITEMS and not _outweigh_first(items, leading):
+            break
+        leading.append(view)
+    return leading
+
+
+def _outweigh_first(items: Sequence[ItemView], shown: Sequence[ItemView]) -> bool:
+    """Return whether the items that are not `shown` together cost more of the first one's meter than it does."""
+    first = shown[0].item
+    omitted = [view.item for view in items if view not in shown]
+    return sum(item.cost for item in omitted if (item.product, item.meter) == (first.product, first.meter)) > first.cost
 
 
 def are_notable(items: Sequence[ItemView]) -> bool:
@@ -109,10 +124,29 @@ def are_notable(items: Sequence[ItemView]) -> bool:
     return share >= NOTABLE_SHARE or any(view.item.broken_contracts for view in items)
 
 
-def describe_omitted(items: Sequence[ItemView], shown: Sequence[ItemView]) -> str:
-    """Say how much those `items` hold that are not `shown`, or return "" if there are none."""
+def describe_omitted(items: Sequence[ItemView], shown: Sequence[ItemView], *, with_reason: bool = True) -> str:
+    """Say how much those `items` hold that are not `shown`, or return "" if there are none.
+
+    If they outweigh the first item, say that each is smaller and, `with_reason`, how much has that item's reason.
+    """
     omitted = [view for view in items if view not in shown]
-    return tr("account.omitted", count=len(omitted), harms=_count_harms_in(omitted)) if omitted else ""
+    if not omitted:
+        return ""
+    harms = _count_harms_in(omitted)
+    are_smaller = shown and all(view.item.count < shown[0].item.count for view in omitted)
+    if not (are_smaller and _outweigh_first(items, shown)):
+        return tr("account.omitted", count=len(omitted), harms=harms)
+    if with_reason and (alike := _count_with_reason_of(shown[0].item, omitted)):
+        return tr("account.omitted-alike", number=len(omitted), harms=harms, alike=alike, mark=shown[0].mark)
+    return tr("account.omitted-smaller", number=len(omitted), harms=harms)
+
+
+def _count_with_reason_of(first: Item, others: Sequence[ItemView]) -> int:
+    """Return how many of the failed requests in the `others` have the same kind of reason as the `first` item."""
+    if first.reason is None or first.meter is not Meter.UPTIME:
+        return 0
+    explanations = [view.item.explanation for view in others if view.item.explanation]
+    return sum(len(other.operations) for other in explanations if likeness(other.reason) == likeness(first.reason))
 
 
 def _count_harms_in(items: Sequence[ItemView]) -> str:

@@ -6,7 +6,7 @@ from collections import defaultdict
 
 from capgame.analyses.account import reasons
 from capgame.analyses.account.obstacles import ObstacleKind, Trouble
-from capgame.analyses.account.reasons import Explanation, NoFailover, Reason
+from capgame.analyses.account.reasons import Explanation, NoFailover, NoPromotion, Reason
 from capgame.game.results.schema import Takeover
 from capgame.i18n import join_clauses, join_names, join_sentences, region_name, tr, tr_reason, tr_term
 from capgame.sim.nemesis.descriptions import describe_link_text
@@ -27,15 +27,22 @@ def describe_explanation(explanation: Explanation | None, start_us: int) -> str:
     if explanation is None:
         return ""
     sentence = _describe_reason(explanation.reason, start_us)
-    if explanation.is_partial:
+    if second := explanation.second:
+        sentence = join_sentences(
+            tr("account.for-count", count=len(explanation.operations), sentence=sentence),
+            tr("account.for-count", count=len(second.operations), sentence=_describe_reason(second.reason, start_us)),
+        )
+    elif explanation.is_partial:
         sentence = tr("account.in-part", sentence=sentence)
     return join_sentences(sentence, _describe_detour(explanation.detour))
 
 
-def describe_failover(failover: Takeover | NoFailover | None, start_us: int) -> str:
-    """Say when the cluster failed over, or when and why its monitor declined to. Return "" for None."""
+def describe_failover(failover: Takeover | NoFailover | NoPromotion | None, start_us: int) -> str:
+    """Say when the cluster failed over, or that its monitor or the player did not. Return "" for None."""
     if failover is None:
         return ""
+    if isinstance(failover, NoPromotion):
+        return join_sentences(tr("account.no-promotion"), _describe_promotion(failover.promotion, start_us))
     if isinstance(failover, Takeover):
         at = _clock(failover.at_us - start_us)
         return tr("account.failover", at=at, node=failover.node, previous=failover.previous)
@@ -45,6 +52,15 @@ def describe_failover(failover: Takeover | NoFailover | None, start_us: int) -> 
     since = _clock(first.at_us - start_us)
     declined = tr("account.declined", since=since, until=_clock(failover.until_us - start_us), why=why)
     return join_sentences(describe_failover(failover.earlier, start_us), declined)
+
+
+def _describe_promotion(promotion: reasons.Promotion | None, start_us: int) -> str:
+    if promotion is None:
+        return ""
+    at = _clock(promotion.at_us - start_us)
+    if promotion.wins:
+        return tr("account.promotion-wins", move=promotion.move.text, at=at)
+    return tr("account.promotion-saves", move=promotion.move.text, at=at, count=promotion.saved)
 
 
 def _describe_detour(detour: reasons.MissedDetour | None) -> str:
@@ -61,10 +77,8 @@ def _describe_reason(reason: Reason, start_us: int) -> str:
     match reason:
         case reasons.Blocked() | reasons.BadLink() | reasons.NoReplicaInReach():
             return _describe_path(reason)
-        case reasons.TooFewReplicas(node, available, total, needed, needed_for):
-            need = tr(f"account.needs-{needed_for}", needed=needed)
-            message_id = "account.few-reached" if node else "account.few-running"
-            return tr(message_id, node=node, count=available, total=total, need=need)
+        case reasons.TooFewReplicas() | reasons.CopiesTogether() | reasons.SlowQuorum():
+            return _describe_quorum(reason)
         case reasons.ShareExhausted():
             return _describe_share(reason)
         case reasons.Refusal(error):
@@ -75,6 +89,20 @@ def _describe_reason(reason: Reason, start_us: int) -> str:
             return _describe_timing(reason)
         case _:
             return _describe_wrong_data(reason, start_us)
+
+
+def _describe_quorum(reason: reasons.TooFewReplicas | reasons.CopiesTogether | reasons.SlowQuorum) -> str:
+    match reason:
+        case reasons.TooFewReplicas(node, available, total, needed, needed_for):
+            need = tr(f"account.needs-{needed_for}", needed=needed)
+            message_id = "account.few-reached" if node else "account.few-running"
+            return tr(message_id, node=node, count=available, total=total, need=need)
+        case reasons.CopiesTogether(region, count, total, needed, needed_for):
+            need = tr(f"account.needs-{needed_for}", needed=needed)
+            return tr("account.copies-together", count=count, total=total, region=region_name(region), need=need)
+        case reasons.SlowQuorum(nodes, troubles, needed):
+            slow = join_names([name for name, _ in troubles], "or")
+            return tr("account.slow-quorum", nodes=join_names(nodes), count=len(nodes), needed=needed, slow=slow)
 
 
 def _describe_wrong_data(reason: reasons.WrongData, start_us: int) -> str:
@@ -114,12 +142,30 @@ def _describe_timing(
             return tr("account.short-timeout", timeout=format_ms(timeout_us), trip=format_ms(round_trip_us))
         case reasons.OverlongJob(hold_us, deadline_us):
             return tr("mechanisms.overlong-job", hold=format_duration(hold_us), deadline=format_duration(deadline_us))
-        case reasons.TooFar(node, is_read, takes_us, deadline_us):
-            operation = tr_term(READ if is_read else WRITE)
-            times = {"time": format_ms(takes_us), "deadline": format_ms(deadline_us)}
-            return tr("account.too-far", node=node, operation=operation, **times)
+        case reasons.TooFar():
+            return _describe_distance(reason)
         case reasons.Late(median_us, deadline_us):
             return tr("account.late", time=format_ms(median_us), deadline=format_ms(deadline_us))
+
+
+def _describe_distance(reason: reasons.TooFar) -> str:
+    """Name each round trip between regions, and compare the time that the requests took with their deadline."""
+    legs = [_describe_leg(leg, reason) for leg in reason.legs]
+    deadline = format_ms(reason.deadline_us)
+    if legs and reason.median_us is not None:
+        return join_sentences(*legs, tr("account.late", time=format_ms(reason.median_us), deadline=deadline))
+    operation = tr_term(READ if reason.is_read else WRITE)
+    time = format_ms(reason.takes_us)
+    total = tr("account.too-far", node=reason.node, operation=operation, time=time, deadline=deadline)
+    return join_sentences(*legs, total)
+
+
+def _describe_leg(leg: reasons.Leg, reason: reasons.TooFar) -> str:
+    places = {"source": region_name(leg.source), "target": region_name(leg.target)}
+    time = format_ms(leg.round_trip_us)
+    if leg.kind is reasons.LegKind.QUORUM:
+        return tr(f"account.leg-{reason.quorum}", time=time, **places)
+    return tr(f"account.leg-{leg.kind}", role=tr_term(reason.leader_role), time=time, **places)
 
 
 def _describe_obstacle(reason: reasons.Blocked) -> str:
