@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from capgame.render.map.layout import MapShape, compute_layout, min_map_height, region_spans
+from capgame.render.map.layout import MapShape, PathRows, compute_layout, min_map_height, region_spans
 from capgame.views.region_links import RegionLink
 
 
@@ -23,7 +23,9 @@ def cells(rect):
 
 
 COUNTS = st.lists(st.integers(0, 5), min_size=1, max_size=6).filter(lambda counts: 0 < sum(counts) <= 15)
-OPTIONS = st.fixed_dictionaries(dict.fromkeys(("has_customers", "has_path", "links_machines"), st.booleans()))
+OPTIONS = st.fixed_dictionaries(
+    {"has_customers": st.booleans(), "links_machines": st.booleans(), "path": st.sampled_from(PathRows)}
+)
 
 
 @given(COUNTS, OPTIONS | st.just({"is_design": True}), st.integers(61, 240), st.integers(0, 40))
@@ -46,7 +48,7 @@ def test_every_chip_is_inside_its_region_and_nothing_overlaps(counts, options, w
 @given(COUNTS, st.integers(61, 240), st.integers(5, 50), st.integers(5, 50))
 def test_a_region_has_the_same_columns_on_the_design_as_in_the_shift(counts, width, design_rows, shift_rows):
     design = compute_layout(width, design_rows, shape_of(counts, is_design=True))
-    shift = compute_layout(width, shift_rows, shape_of(counts, has_path=True))
+    shift = compute_layout(width, shift_rows, shape_of(counts, path=PathRows.IF_SPARE))
     assert [(rect.x, rect.width) for rect in design.regions.values()] == [
         (rect.x, rect.width) for rect in shift.regions.values()
     ]
@@ -67,9 +69,10 @@ def test_an_empty_region_takes_a_fifth_of_the_screen_beside_five_and_two_machine
 
 @pytest.mark.parametrize(("counts", "has_path"), [((2, 1), False), ((1, 1, 1), True), ((3, 2), True)])
 def test_only_a_small_cluster_keeps_its_large_cards_at_the_cost_of_the_path(counts, has_path):
-    shape = shape_of(counts, has_path=True, links_machines=sum(counts) <= 3)
+    shape = shape_of(counts, path=PathRows.IF_SPARE, links_machines=sum(counts) <= 3)
     assert (compute_layout(80, 12, shape).path is not None) == has_path
     assert compute_layout(120, 26, shape).path is not None
+    assert compute_layout(80, 12, shape._replace(path=PathRows.WANTED)).path is not None
 
 
 def test_on_a_large_screen_no_link_runs_through_a_third_node():

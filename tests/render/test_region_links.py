@@ -19,6 +19,7 @@ from capgame.render.state import MessageDot, RenderState
 from capgame.views.region_links import RegionLink
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import run_until
+from tests.support.shift_moments import run
 
 S = 1_000_000
 ROAD = {"bay~mesa": 40, "mesa~glen": 20, "glen~cape": 50, "bay~glen": 60, "mesa~cape": 70, "bay~cape": 110}
@@ -155,6 +156,12 @@ def test_a_distance_is_left_out_only_if_the_drawn_links_add_up_to_it(times):
         stops = [(first, *via, last) for size in range(count) for via in combinations(range(first + 1, last), size)]
         ways = [way for way in stops if all(leg in shown for leg in pairwise(way))]
         assert link.round_trip_us in [sum(shown[leg] for leg in pairwise(way)) for way in ways]
+
+
+def test_selecting_a_region_makes_room_for_its_request_beside_large_cards():
+    view = build_shift_view(run("sold-out", "raft", "", 3))
+    assert "⌂ EU" not in drawn(view, (80, 12)).text()
+    assert "⌂ EU" in drawn(view, (80, 12), RenderState(focus="eu")).text()
 
 
 def placements_of(name):

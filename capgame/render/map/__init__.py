@@ -1,6 +1,6 @@
-"""The cluster map: regions, nodes, links, clients and partitions.
+"""The cluster map: regions in a row, their machines and customers, and the links and faults between them.
 
-`cluster_map` composes it. `layout` computes positions; `chips` and `chip_data` draw nodes; `customers` and `routes`
-draw client groups and their connections; `links` and `walls` draw replica links and partitions; `workload_panel` shows
-application state.
+`cluster_map` composes it. `layout`, `chip_layout` and `link_rows` compute positions and draw nothing. `regions`,
+`chips` and `customers` draw what a region holds; `region_links`, `links`, `routes` and `messages` what connects them;
+`walls` and `fault_labels` the faults of the network; and `request_path` the way of one request.
 """

@@ -13,7 +13,7 @@ from capgame.render.map.chips import draw_chips
 from capgame.render.map.customers import draw_customers
 from capgame.render.map.cut_targets import draw_border_labels, draw_cut_targets
 from capgame.render.map.fault_labels import FaultLabels
-from capgame.render.map.layout import MapLayout, MapShape, compute_layout
+from capgame.render.map.layout import MapLayout, MapShape, PathRows, compute_layout
 from capgame.render.map.links import draw_chain_arrows, draw_links, links_machines, machine_links
 from capgame.render.map.message_labels import click_margins, labelled_messages
 from capgame.render.map.messages import MessageRoutes, message_glyphs
@@ -53,7 +53,10 @@ class CachedMap:
     ) -> None:
         self.wall_progress = state.wall_progress
         self._canvas = canvas
-        self._layout = map_layout(canvas.width, canvas.height, view, has_path=has_path)
+        shape = map_shape(view, has_path=has_path)
+        if has_path and any(region.name == state.focus for region in view.regions):
+            shape = shape._replace(path=PathRows.WANTED)
+        self._layout = compute_layout(canvas.width, canvas.height, shape)
         self._region_links = links_with_faults(view)
         self._links = machine_links(view, self._layout, self._region_links)
         self._routes = MessageRoutes(view, self._layout, self._region_links, self._links)
@@ -152,6 +155,6 @@ def map_shape(view: ShiftView, *, has_path: bool = True) -> MapShape:
         regions=tuple((region.name, region.nodes) for region in view.regions),
         links=view.region_links,
         has_customers=not view.is_playground,
-        has_path=has_path,
+        path=PathRows.IF_SPARE if has_path else PathRows.NONE,
         links_machines=links_machines(view) or view.is_playground or len(view.regions) == 1,
     )

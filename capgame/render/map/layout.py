@@ -19,6 +19,7 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass
+from enum import Enum, auto
 from functools import lru_cache
 from itertools import accumulate, pairwise
 from typing import NamedTuple
@@ -44,13 +45,21 @@ _COMFORTABLE_ROWS = 3  # the chips get this many more than they need, before the
 FEW_MACHINES = 3
 
 
+class PathRows(Enum):
+    """Whether a map has rows for a request's path. A map that is too low for its machines never has."""
+
+    NONE = auto()
+    IF_SPARE = auto()  # not at the cost of a small cluster's cards, or of the playground's
+    WANTED = auto()  # the player has selected a region
+
+
 class MapShape(NamedTuple):
     """What a map has to hold."""
 
     regions: RegionNodes
     links: tuple[RegionLink, ...] = ()  # without faults
     has_customers: bool = True  # rows for them; the playground has none
-    has_path: bool = False  # rows for a request's path, if they can be spared
+    path: PathRows = PathRows.NONE
     links_machines: bool = False  # leave room between the chips for their links, or for faults on those
     is_design: bool = False  # the chips have only names, and the customers a third row
 
@@ -107,8 +116,8 @@ def compute_layout(width: int, height: int, shape: MapShape, sized_for: tuple[in
     """Return the layout. `sized_for` gives the regions the widths that they would have with so many machines."""
     spans = region_spans(width, sized_for or [len(nodes) for _, nodes in shape.regions])
     layout = _lay_out(width, height, shape, spans)
-    if layout.path is not None and _path_costs_cards(layout):
-        return _lay_out(width, height, shape._replace(has_path=False), spans)
+    if shape.path is PathRows.IF_SPARE and _path_costs_cards(layout):
+        return _lay_out(width, height, shape._replace(path=PathRows.NONE), spans)
     return layout
 
 
@@ -174,10 +183,11 @@ def _share_rows(height: int, shape: MapShape, spans: Sequence[range]) -> _Rows:
 
 def _path_rows(shape: MapShape, rows: int) -> int:
     """Return how many of the `rows` beside the links a path takes. The playground's chips need them for requests."""
-    if not shape.has_path:
+    if shape.path is PathRows.NONE:
         return 0
     if not shape.has_customers:
-        return _PATH_ROWS if rows - _PATH_ROWS >= _TALL_BODY_ROWS else 0
+        has_room = shape.path is PathRows.WANTED or rows - _PATH_ROWS >= _TALL_BODY_ROWS
+        return _PATH_ROWS if has_room else 0
     return _TALL_PATH_ROWS if rows - _TALL_PATH_ROWS >= _TALL_BODY_ROWS else _PATH_ROWS
 
 

@@ -18,6 +18,8 @@ from capgame.render.text import first_that_fits, text_width
 from capgame.values.units import format_bare_ms, format_ms
 from capgame.views.region_links import RegionLink
 
+_MIN_OVERHANG = 4  # columns of a bracket under each of its regions, which leave room for its label
+
 
 class Bracket(NamedTuple):
     """Where a link is drawn. Its ends rise to the regions."""
@@ -43,9 +45,10 @@ def bracket_in_row(layout: MapLayout, link: RegionLink, row: int) -> Bracket:
     """Return a link's bracket in one of the rows. A longer link ends nearer to the middles of its regions."""
     rects = list(layout.regions.values())
     first, second = (rects[end] for end in link.ends)
-    inset = len(rects) - 1 - link.span
-    left = min(first.right - 1, first.x + first.width // 2 + inset)
-    right = max(second.x, second.x + second.width // 2 - inset)
+    most_inset = max(1, min(first.width, second.width) // 2 - _MIN_OVERHANG)
+    inset = min(most_inset, len(rects) - 1 - link.span)
+    left = first.x + first.width // 2 + inset
+    right = second.x + second.width // 2 - inset
     return Bracket(link, left, right, layout.links.y + row)
 
 
