@@ -31,7 +31,7 @@ Shared by several of those:
 
 - `claims`: what a statement on the screen asserts, as data that a test can check.
 - `copy_picture`, `store_picture`, `replica_pair`: pictures of one copy, of what a node stores, and of two replicas.
-- `fault_places`: the regions that a fault hits, and its name in each.
+- `fault_place`: a region that a fault hits, and its name there.
 - `ledger`: the ledger's totals as a bar.
 - `spoilers`: when a level's lesson may be shown unasked.
 - `timeline`: each region's outcomes and faults over time, before, during and after a shift.

@@ -10,7 +10,7 @@ from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import CommandLineState, RenderState, RoutePreview, TargetHint
 from capgame.views.copy_picture import CopyPicture, CustomerView, Mark, Part, Scale
-from capgame.views.fault_places import FaultPlace
+from capgame.views.fault_place import FaultPlace
 from capgame.views.region_links import RoundTrip
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.pictures import reported_pictures

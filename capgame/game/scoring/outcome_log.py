@@ -9,6 +9,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -23,6 +24,9 @@ class OutcomeTimes(NamedTuple):
     late: tuple[int, ...] = ()
     refused: tuple[int, ...] = ()  # includes unanswered requests
     wrong: tuple[int, ...] = ()
+
+    def before(self, until: int) -> OutcomeTimes:
+        return OutcomeTimes(*(times[: bisect_left(times, until)] for times in self))
 
 
 @dataclass(slots=True)

@@ -36,6 +36,10 @@ class TimeAxis(NamedTuple):
         """Return the time at which column `x` begins."""
         return (x - self.left) * self.duration // self.columns
 
+    def start_of(self, x: int) -> int:
+        """Return the first instant that `column` puts in column `x`, which is `time_at` rounded up."""
+        return -(-(x - self.left) * self.duration // self.columns)
+
     def second_at(self, x: int) -> int:
         """Return the second at the middle of column `x`, which is what a click there selects."""
         return min((self.time_at(x) + self.time_at(x + 1)) // 2, self.duration - 1) // SECOND_US

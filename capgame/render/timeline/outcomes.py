@@ -154,4 +154,4 @@ def _colour(palette: Palette, shade: Shade) -> str:
 @lru_cache(16)
 def _column_starts(axis: TimeAxis) -> tuple[int, ...]:
     """Return the first instant of each column, so that an outcome is in the same column as a fault of its time."""
-    return tuple(-(-number * axis.duration // axis.columns) for number in range(axis.columns + 1))
+    return tuple(map(axis.start_of, range(axis.left, axis.right)))

@@ -6,8 +6,13 @@ Without a row for the moves, they are only marked on the axis.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import lru_cache
+from typing import NamedTuple
 
+from capgame.i18n import Wording, current_wording
 from capgame.render.canvas import Canvas
+from capgame.render.glyphs import RenderMode
 from capgame.render.palette import Palette
 from capgame.render.screen import MIN_HEIGHT, TALL_ROWS
 from capgame.render.state import RenderState
@@ -20,6 +25,7 @@ from capgame.sim.moves.plan import switch_ends
 from capgame.views.shift.plan import MarkerKind, MoveMarker, PlanView
 from capgame.views.shift.view import ShiftView
 from capgame.views.timeline.builder import shift_timeline
+from capgame.views.timeline.view import TimelineView
 
 _MARGIN = 1
 _WIDTH_MIN = 24
@@ -27,6 +33,16 @@ _LOW_ROWS_MAX = 6  # on a low screen; further regions are pooled
 _PLAYGROUND_ROWS_MIN = 3  # the steps of an experiment take the timeline's place
 _PLAN_ROWS_MIN = 3  # in fewer, the plan has no lane
 _WARNING_SIGNS = {MarkerKind.FAILING: "✕ ", MarkerKind.DOUBTFUL: "? "}
+
+
+class _Style(NamedTuple):
+    """The arguments of a `Canvas`."""
+
+    width: int
+    height: int
+    palette: Palette
+    mode: RenderMode
+    background: str
 
 
 def timeline_height(view: ShiftView, screen_height: int) -> int:
@@ -57,6 +73,10 @@ def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     view = state.latest_view or view
     forecast = None if state.script else view.forecast
     has_move_lane = canvas.height >= (_roomy_height(len(view.regions)) if state.plan is None else _PLAN_ROWS_MIN)
+    timeline = shift_timeline(view, state.script or ())
+    if cursor_us == view.now < view.duration:
+        timeline = _at_column_start(timeline, axis)
+        cursor_us = timeline.now
     options = ChartOptions(
         margin=_MARGIN,
         cursor_us=cursor_us,
@@ -65,11 +85,28 @@ def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         fault_target="fault",
         is_clickable=True,
     )
-    draw_chart(canvas, range(canvas.height - has_move_lane), shift_timeline(view, state.script or ()), axis, options)
+    style = _Style(canvas.width, canvas.height - has_move_lane, canvas.palette, canvas.mode, canvas.background)
+    canvas.paste(0, 0, _drawn_chart(timeline, axis, options, style, current_wording()))
     if has_move_lane:
         _draw_moves(canvas, axis, view, state.plan)
     if state.picks_time:
         _set_time_targets_everywhere(canvas, axis)
+
+
+def _at_column_start(timeline: TimelineView, axis: TimeAxis) -> TimelineView:
+    """Leave out what the cursor covers, so that the chart need not be drawn again until the cursor moves."""
+    start = axis.start_of(axis.column(timeline.now))
+    rows = (row if row.outcomes is None else replace(row, outcomes=row.outcomes.before(start)) for row in timeline.rows)
+    return replace(timeline, now=start, rows=tuple(rows))
+
+
+@lru_cache(1)
+def _drawn_chart(
+    timeline: TimelineView, axis: TimeAxis, options: ChartOptions, style: _Style, _wording: Wording
+) -> Canvas:
+    canvas = Canvas(*style)
+    draw_chart(canvas, range(canvas.height), timeline, axis, options)
+    return canvas
 
 
 def _roomy_height(regions: int) -> int:

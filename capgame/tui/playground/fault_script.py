@@ -14,10 +14,10 @@ from capgame.sim.nemesis.faults import Fault
 from capgame.sim.nemesis.kinds import FAULTS
 from capgame.tui.shift.markers import MARKER_SUGGESTIONS
 from capgame.values.units import SECOND_US, format_clock, format_duration
-from capgame.views.fault_places import fault_places
 from capgame.views.shift.view import Headline
 from capgame.views.timeline.view import PlannedFault
 from capgame.views.wording.cuts import FaultStart
+from capgame.views.wording.fault_places import fault_places
 
 
 def timeline_faults(level: Level, selected: int | None) -> tuple[PlannedFault, ...]:

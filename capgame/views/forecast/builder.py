@@ -19,9 +19,10 @@ from capgame.sim.nemesis.partitions.syntax import SymmetricCut
 from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.values.units import WHOLE_PPM
-from capgame.views.fault_places import FaultPlace, fault_places, possible_places
+from capgame.views.fault_place import FaultPlace
 from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.wording.cuts import FaultStart, timeline_labels
+from capgame.views.wording.fault_places import fault_places, possible_places
 
 
 def forecast_view(level: Level, now: int, seen_us: int = 0) -> ForecastView | None:

@@ -9,7 +9,7 @@ from capgame.levels.sections.forecast import CrowdStep
 from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.sim.nemesis.variation import TimeRange
 from capgame.values.units import format_instant
-from capgame.views.fault_places import FaultPlace
+from capgame.views.fault_place import FaultPlace
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,25 +2,25 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left
 from collections.abc import Callable, Sequence
 
 from capgame.analyses.account.fallbacks import find_fallbacks
 from capgame.game.results.faults import played_fault
 from capgame.game.results.schema import PlayedFault
-from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.game.session import Session
-from capgame.i18n import punctuate, tr
+from capgame.i18n import Wording, current_wording, punctuate, tr
+from capgame.runtime.identity_cache import cached_by_identity
 from capgame.sim.nemesis.descriptions import fault_tag
 from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.sim.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import FaultActive
-from capgame.views.fault_places import FaultPlace, fault_places
+from capgame.views.fault_place import FaultPlace
 from capgame.views.shift.view import FaultSpan, RegionOutcomes, SecondView
 from capgame.views.shift.visibility import VisibilityFilter, is_group_out_of_sight
 from capgame.views.wording.cuts import FaultStart, timeline_labels
+from capgame.views.wording.fault_places import fault_places
 
 
 def second_views(session: Session, until: int) -> tuple[SecondView, ...]:
@@ -40,18 +40,21 @@ def outcome_rows(session: Session, visibility: VisibilityFilter, as_of_us: int) 
             rows.append(RegionOutcomes(region))
         elif is_group_out_of_sight(session, region):
             since = visibility.lost_sight_at()
-            rows.append(RegionOutcomes(region, _before(log.times(region), since), since))
+            rows.append(RegionOutcomes(region, log.times(region).before(since), since))
         else:
-            rows.append(RegionOutcomes(region, _before(log.times(region), as_of_us + 1)))
+            rows.append(RegionOutcomes(region, log.times(region).before(as_of_us + 1)))
     return tuple(rows)
 
 
-def _before(outcomes: OutcomeTimes, until: int) -> OutcomeTimes:
-    return OutcomeTimes(*(times[: bisect_left(times, until)] for times in outcomes))
-
-
-def played_spans(faults: Sequence[PlayedFault], topology: Topology, duration: int) -> list[FaultSpan]:
+def played_spans(faults: Sequence[PlayedFault], topology: Topology, duration: int) -> tuple[FaultSpan, ...]:
     """Label the faults, and find their places."""
+    return _labelled_spans(topology, tuple(faults), duration, current_wording())
+
+
+@cached_by_identity  # a shift asks several times a second
+def _labelled_spans(
+    topology: Topology, faults: Sequence[PlayedFault], duration: int, _wording: Wording
+) -> tuple[FaultSpan, ...]:
     starts = [FaultStart(played.fault, played.target, played.leader) for played in faults]
     spans = []
     for played, start, label in zip(faults, starts, timeline_labels(starts, topology), strict=True):
@@ -66,7 +69,7 @@ def played_spans(faults: Sequence[PlayedFault], topology: Topology, duration: in
             never_ends=played.ended is not None and played.began < duration <= played.ended,
         )
         spans.append(span)
-    return spans
+    return tuple(spans)
 
 
 def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda _: True) -> tuple[FaultSpan, ...]:

@@ -22,7 +22,7 @@ from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
 from capgame.views.copy_picture import CopyPicture, CustomerView
-from capgame.views.fault_places import FaultPlace
+from capgame.views.fault_place import FaultPlace
 from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
 from capgame.views.region_links import RegionLink, RoundTrip, links_between

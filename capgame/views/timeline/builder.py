@@ -13,7 +13,7 @@ from capgame.levels.forecast import BEFORE_SHIFT
 from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.sim.nemesis.variation import TimeRange
 from capgame.views.claims import FaultActive
-from capgame.views.fault_places import FaultPlace
+from capgame.views.fault_place import FaultPlace
 from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.shift.view import FaultSpan, ShiftView
 from capgame.views.timeline.view import PlannedFault, TimelineFault, TimelineRow, TimelineView

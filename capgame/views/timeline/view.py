@@ -12,7 +12,7 @@ from capgame.game.scoring.outcome_log import OutcomeTimes
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.sim.nemesis.variation import TimeRange
-from capgame.views.fault_places import FaultPlace
+from capgame.views.fault_place import FaultPlace
 
 
 class OutcomeCounts(NamedTuple):

@@ -9,7 +9,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import NamedTuple
 
 from capgame.i18n import join_names, region_name, tr
 from capgame.sim.nemesis.descriptions import fault_label, fault_tag, list_endpoints
@@ -18,17 +17,9 @@ from capgame.sim.nemesis.partitions.resolution import has_placeholders
 from capgame.sim.nemesis.partitions.syntax import WILDCARD, Cut, OneWayCut, SymmetricCut, cut_sides
 from capgame.sim.nemesis.partitions.topology import CLIENT_PREFIX, Topology
 from capgame.sim.nemesis.targets import link_target, target_names
+from capgame.views.fault_place import FaultPlace
 from capgame.views.wording.cuts import FaultStart, name_sides, split_sides
 from capgame.views.wording.regions import capitalize_regions
-
-
-class FaultPlace(NamedTuple):
-    """What a fault does in one region."""
-
-    region: str
-    label: str  # "MESA down", "n1 down", "EU cut off"
-    brief: str  # for where the region is named already: "down", "n1 down", "cut off"
-    is_certain: bool = True  # False if the fault may hit another region instead
 
 
 def fault_places(start: FaultStart, topology: Topology, label: str) -> tuple[FaultPlace, ...]:
