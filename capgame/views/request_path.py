@@ -136,11 +136,16 @@ class PathView:
             case LegKind.REFUSAL:
                 return _refusal_phrases(leg.target, self.error)
             case LegKind.QUEUE:
-                return (tr("path.queue", time=time, nodes=" ".join(dict.fromkeys(queue.target for queue in run))),)
+                nodes = " ".join(dict.fromkeys(queue.target for queue in run))
+                return tr("path.queue", time=time, nodes=nodes), tr("path.queue-brief", time=time)
             case LegKind.WAIT if leg.target == CUSTOMER:
                 return (tr("path.at-customer", time=time),)
-            case _:
-                return (tr(f"path.{leg.kind}", time=time, node=leg.target),)
+            case LegKind.WAIT:
+                return tr("path.wait", time=time, node=leg.target), tr("path.wait-brief", time=time)
+            case LegKind.RETRY:
+                return tr("path.retry", time=time, node=leg.target), tr("path.retry-brief", time=time)
+            case LegKind.UNKNOWN:
+                return (tr("path.unknown", time=time, node=leg.target),)
 
 
 def path_to_show(paths: Mapping[str, PathView], selected_region: str = "") -> PathView | None:
