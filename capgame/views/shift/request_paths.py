@@ -47,7 +47,9 @@ def path_views(
 def _visible_legs(session: Session, visibility: VisibilityFilter, request: DecidedRequest) -> Sequence[Leg]:
     op = request.operation
     legs = critical_path(session.service, op, op.at + request.time_us)
-    if legs and visibility.shows_legs(legs, is_answered=request.is_answered):
+    on_map = (CUSTOMER, *session.cluster.machines)  # a strategy may also wait for a monitor site
+    is_on_map = all(leg.source in on_map and leg.target in on_map for leg in legs)
+    if legs and is_on_map and visibility.shows_legs(legs, is_answered=request.is_answered):
         return legs
     return _legs_known_to_customer(request)
 

@@ -116,7 +116,7 @@ def choose_sample(requests: Sequence[DecidedRequest]) -> RequestSample:
 
 
 def _of_commonest_outcome(failed: Sequence[DecidedRequest]) -> list[DecidedRequest]:
-    """Prefer requests that have ended, if there are any: an overdue one may yet be answered or refused."""
+    """Leave out the open requests unless they are the majority: an overdue one may yet be answered or refused."""
     ended = [request for request in failed if request.operation.ended == request.operation.at + request.time_us]
     outcomes = defaultdict(list)
     for request in ended if 2 * len(ended) >= len(failed) else failed:

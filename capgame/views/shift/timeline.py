@@ -100,6 +100,8 @@ def _fallback_spans(session: Session) -> list[FaultSpan]:
 
 def _warning_spans(session: Session) -> list[FaultSpan]:
     """Return a span for each fault whose warning is due, and that has yet to begin."""
+    now = session.now
+    due = [fault for fault in session.level.faults if now < fault.at <= now + (fault.warn_us or 0)]
     return [
         FaultSpan(
             punctuate("{}?", fault_tag(fault)),
@@ -107,8 +109,8 @@ def _warning_spans(session: Session) -> list[FaultSpan]:
             fault.at,
             None if fault.for_us is None else fault.at + fault.for_us,
         )
-        for fault in session.level.effective_faults
-        if fault.warn_us is not None and fault.at - fault.warn_us <= session.now < fault.at
+        for fault in due
+        if fault in session.level.effective_faults  # slow to compute, and most frames have no warning
     ]
 
 
