@@ -217,7 +217,8 @@ def test_reports_use_the_unit_and_the_places(source, language):
     texts += [wrong["sentence"] + wrong["why"] + wrong["name"] for wrong in data["products"][0]["wrongs"]]
     assert forbidden_lines("\n".join(texts).replace(captured.code, "")) == []
     assert "LISBON" in texts[0]
-    assert data["titles"] == {"us": "LOBBY (us)", "eu": "LISBON (eu)"}
+    drawn = {text for _, elements in data["drawings"]["runs"] for _, _, text in elements}
+    assert {"LOBBY(us)", "LISBON(eu)"} <= drawn  # an element leaves out the spaces
 
 
 @pytest.mark.slow

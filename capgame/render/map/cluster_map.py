@@ -59,11 +59,11 @@ class CachedMap:
         self._layout = compute_layout(canvas.width, canvas.height, shape)
         self._region_links = links_with_faults(view)
         self._links = machine_links(view, self._layout, self._region_links)
-        self._routes = MessageRoutes(view, self._layout, self._region_links, self._links)
+        self.routes = MessageRoutes(view, self._layout, self._region_links, self._links)
         titles = self._draw_background(view, state)
         self._background = canvas.copy()
         labels = self._draw_foreground(view, state, titles, customers)
-        self._opaque_rects = (*labels, *self._layout.chips.values(), *self._layout.customers.values(), *titles)
+        self.opaque_rects = (*labels, *self._layout.chips.values(), *self._layout.customers.values(), *titles)
 
     def is_current(self, state: RenderState) -> bool:
         """Return whether the cached picture is still valid: no wall has grown. A merge advances with each view."""
@@ -72,13 +72,13 @@ class CachedMap:
     def overlay(self, x: int, y: int, part: Canvas) -> None:
         """Paste `part` over the map. It also hides the messages under it."""
         self._canvas.paste(x, y, part)
-        self._opaque_rects += (Rect(x, y, part.width, part.height),)
+        self.opaque_rects += (Rect(x, y, part.width, part.height),)
 
     def with_messages(self, view: ShiftView, state: RenderState) -> Canvas:
         """Return the map with its messages. The result is read-only: it shares rows with the cache."""
         visible = [
             message
-            for message in message_glyphs(self._canvas, view, state, self._routes)
+            for message in message_glyphs(self._canvas, view, state, self.routes)
             if self._is_uncovered(*message[:2])
         ]
         if view.requests is not None and not state.drawer:
@@ -93,7 +93,7 @@ class CachedMap:
 
     def _is_uncovered(self, x: int, y: int) -> bool:
         """Return whether a message at this cell is visible."""
-        for left, top, width, height in self._opaque_rects:
+        for left, top, width, height in self.opaque_rects:
             if 0 <= x - left < width and 0 <= y - top < height:
                 return False
         return self._canvas.same_cell(x, y, self._background)

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import pairwise
 
 from capgame.analyses.comparison import compare_run
 from capgame.analyses.measuring import PlayTable
@@ -28,7 +30,7 @@ from capgame.views.account.items import ItemView
 from capgame.views.debrief.notes import result_items
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import offer_views
-from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.builder import advance_frame, build_shift_view
 from capgame.views.shift.view import ShiftView
 
 FRAME_INTERVAL_US = 250_000  # widened if there would be more than MAX_FRAMES
@@ -117,6 +119,11 @@ class CapturedRun:
         return [*run, *([command_for_recipient("try", self.code, self.level)] if self.code else [])]
 
 
+def rebuilt_views(views: Sequence[ShiftView]) -> list[ShiftView]:
+    """Leave out the recorded views in which only the time and the messages differ from the one before."""
+    return [views[0], *(view for previous, view in pairwise(views) if view.nodes is not previous.nodes)]
+
+
 class FrameRecorder:
     """Records frames during a run. Pass `hooks` and `on_session_start` to `run_level`."""
 
@@ -124,6 +131,8 @@ class FrameRecorder:
         self.words = level.words
         self._sessions: list[Session] = []
         self._views: dict[int, list[ShiftView]] = {}  # by product
+        self._was_rebuilt = False  # the latest views
+        self._events: object = None  # what had happened by then
         interval_us = max(FRAME_INTERVAL_US, -(-level.duration_us // MAX_FRAMES))
         self.hooks: list[tuple[int, SessionHook]] = [
             (at, self._capture_frame) for at in range(0, level.duration_us, interval_us)
@@ -137,10 +146,17 @@ class FrameRecorder:
 
     @in_level_words
     def _capture_frame(self, session: Session) -> None:
+        """Record a view of each product. Unless something has happened, every second one only moves the messages."""
+        nemesis = session.nemesis
+        events = len(nemesis.begun), len(nemesis.changes), len(session.log.events), session.log.events[-1:]
+        is_rebuilt = not self._was_rebuilt or events != self._events
+        self._was_rebuilt = is_rebuilt
+        self._events = events
         for index in range(len(session.services)):
             session.shown = index
+            views = self._views.setdefault(index, [])
             with about_another_player():  # a report's reader may not have played
-                self._views.setdefault(index, []).append(build_shift_view(session))
+                views.append(build_shift_view(session) if is_rebuilt else advance_frame(views[-1], session))
         session.shown = 0
 
     def finish(self, result: RunResult, went_back: bool | None = None) -> CapturedRun:

@@ -1,29 +1,33 @@
-"""Export of a run as a 1200×630 SVG card for link previews and chats, with the result and both budgets over time."""
+"""Export of a run as a 1200×630 SVG card for link previews and chats, with the result and the timeline."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from itertools import accumulate
+from collections.abc import Iterator
 
 from capgame.game.decisions import describe_timed_move
-from capgame.game.results.schema import RunResult, TimelineRow
+from capgame.game.results.schema import RunResult
 from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import in_level_words, tr, tr_prose
 from capgame.records.share_text import OUTCOME_LABELS, STARS_MAX
 from capgame.render.palette import DARK_PALETTE
-from capgame.render.report.budget_history import budgets_over_time
 from capgame.render.report.capture import CapturedRun
 from capgame.render.report.design import describe_other_settings
 from capgame.render.report.html import escape_html
+from capgame.render.report.svg import CELL_HEIGHT, CELL_WIDTH, canvas_to_svg
+from capgame.render.report.timeline import draw_report_timeline
 from capgame.render.text import clip_middle, text_width
 from capgame.runtime.file_kinds import with_checksum_comment
-from capgame.values.units import WHOLE_PPM, format_fraction
+from capgame.values.units import format_fraction
+from capgame.views.debrief.ending import weakest_product
+from capgame.views.timeline.finished import result_timeline
 from capgame.views.wording.designs import describe_design
 
 WIDTH = 1200
 HEIGHT = 630
 MARGIN = 64
+TIMELINE_TOP, TIMELINE_HEIGHT = 298, 238
+TIMELINE_COLUMNS, FEW_REGIONS_COLUMNS = 100, 76
 MAX_CODE_LENGTH = 190  # longest share code that is practical to copy from an image
 CODE_LINE_LENGTH = 95
 SANS_FONTS = "system-ui, -apple-system, 'Segoe UI', 'DejaVu Sans', 'Noto Sans CJK SC', 'PingFang SC', sans-serif"
@@ -37,8 +41,8 @@ def social_card(captured: CapturedRun) -> str:
     parts = [
         *_heading_elements(captured),
         *_star_elements(captured.result, is_hollow=bool(captured.went_back)),
-        *_budget_elements(captured),
-        *_served_bars(captured.result.timeline),
+        *_budget_elements(captured.result),
+        _timeline_element(captured.scored),
         *_footer_elements(captured),
     ]
     size = f'viewBox="0 0 {WIDTH} {HEIGHT}" width="{WIDTH}" height="{HEIGHT}"'
@@ -83,50 +87,27 @@ def _star_elements(result: RunResult, *, is_hollow: bool) -> Iterator[str]:
         yield f'<path d="{STAR_PATH}" transform="translate({x} 72)" {paint}/>'
 
 
-def _budget_elements(captured: CapturedRun) -> Iterator[str]:
-    instants = range(0, captured.level.duration_us + 1, max(1, captured.level.duration_us // 200))
-    history = budgets_over_time(captured.run.service, instants)
+def _budget_elements(result: RunResult) -> Iterator[str]:
     width = (WIDTH - 2 * MARGIN - 40) // 2
-    budgets = (
-        (tr("common.uptime"), captured.result.uptime, DARK_PALETTE.unanswered),
-        (tr("common.truth"), captured.result.truth, DARK_PALETTE.wrong),
-    )
-    for index, (name, budget, colour) in enumerate(budgets):
+    budgets = ((tr("common.uptime"), result.uptime), (tr("common.truth"), result.truth))
+    for index, (name, budget) in enumerate(budgets):
         left = MARGIN + index * (width + 40)
         yield _svg_text(left, 284, name, 21, font_weight="700")
         text = tr("pages.card-promised", value=format_fraction(budget.value), slo=format_fraction(budget.slo))
-        yield _svg_text(left + width, 284, text, 21, DARK_PALETTE.muted, text_anchor="end")
-        yield from _budget_chart([row[index] for row in history], left, 300, width, 84, colour)
+        colour = DARK_PALETTE.fault if budget.overspent else DARK_PALETTE.muted
+        yield _svg_text(left + width, 284, text, 21, colour, text_anchor="end")
 
 
-def _budget_chart(
-    left_ppm: Sequence[int], x: float, y: float, width: float, height: float, colour: str
-) -> Iterator[str]:
-    """Yield an area chart of the remaining budget, with the spent part shaded above it."""
-    step = width / max(1, len(left_ppm) - 1)
-    points = [f"{x + step * i:.1f} {y + height * (1 - max(0, ppm) / WHOLE_PPM):.1f}" for i, ppm in enumerate(left_ppm)]
-    yield f'<rect x="{x}" y="{y}" width="{width}" height="{height}" fill="{colour}" opacity="0.4"/>'
-    yield f'<path d="M{x} {y + height}L{"L".join(points)}L{x + width} {y + height}Z" fill="{DARK_PALETTE.background}"/>'
-    yield f'<path d="M{x} {y + height}L{"L".join(points)}L{x + width} {y + height}Z" fill="{DARK_PALETTE.ok_fill}"/>'
-    yield f'<path d="M{"L".join(points)}" fill="none" stroke="{DARK_PALETTE.ok}" stroke-width="3"/>'
-
-
-def _served_bars(rows: Sequence[TimelineRow]) -> Iterator[str]:
-    """Yield a stacked bar per second: correct, wrong, and not served in time."""
-    peak = max((row.offered for row in rows), default=0) or 1
-    step = (WIDTH - 2 * MARGIN) / max(1, len(rows))
-    for index, row in enumerate(rows):
-        wrong = row.wrong - row.waived
-        correct = max(0, row.in_time - wrong)
-        heights = [96 * count / peak for count in (correct, wrong, max(0, row.offered - correct - wrong))]
-        tops = [512 - top for top in accumulate(heights)]
-        for top, height, colour in zip(
-            tops, heights, (DARK_PALETTE.ok_fill, DARK_PALETTE.wrong, DARK_PALETTE.unanswered), strict=True
-        ):
-            if height:
-                x = MARGIN + index * step
-                bar_width = max(0.5, step - 1)
-                yield f'<rect x="{x:.1f}" y="{top:.1f}" width="{bar_width:.1f}" height="{height:.1f}" fill="{colour}"/>'
+def _timeline_element(run: ScoredRun) -> str:
+    """Return the timeline of the product that the result is about. That of few regions has larger cells."""
+    view = result_timeline(run, weakest_product(run.result))
+    columns = FEW_REGIONS_COLUMNS if len(view.rows) <= 2 else TIMELINE_COLUMNS
+    scale = (WIDTH - 2 * MARGIN) / (columns * CELL_WIDTH)
+    rows = int(TIMELINE_HEIGHT / (scale * CELL_HEIGHT))
+    canvas = draw_report_timeline(view, (), DARK_PALETTE, columns, rows).canvas
+    top = TIMELINE_TOP + (TIMELINE_HEIGHT - canvas.height * CELL_HEIGHT * scale) / 2
+    picture = canvas_to_svg(canvas, DARK_PALETTE.text, DARK_PALETTE.background)
+    return f'<g transform="translate({MARGIN} {top:.0f}) scale({scale:.3f})">{picture}</g>'
 
 
 def _footer_elements(captured: CapturedRun) -> Iterator[str]:

@@ -91,7 +91,7 @@ def html_table(head: Sequence[object], *rows: Sequence[object]) -> str:
 def pack_data(data: object) -> str:
     """Return `data` as deflated JSON in base64. Consecutive frames are similar and compress well."""
     text = json.dumps(data, separators=(",", ":"), ensure_ascii=False)
-    return base64.b64encode(zlib.compress(text.encode(errors="replace"), 9)).decode("ascii")
+    return base64.b64encode(zlib.compress(text.encode(errors="replace"))).decode("ascii")
 
 
 def escape_html(text: str) -> str:

@@ -1,18 +1,17 @@
 """Export of a run as an interactive HTML page that plays it back.
 
-Each frame holds the fields of a `ShiftView` that change over time. The log, faults and moves are stored once, and the
-budgets are computed with hindsight.
+The map of each frame and the timeline are drawn here, by the game's own code, for a wide page and for a narrow one. The
+log and the moves are stored once, and the budgets are computed with hindsight.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from capgame.checkers.history.operation import Operation
 from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.results.schema import DirtyRead, RunResult, SloResult
-from capgame.game.results.serialization import as_json
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import Charge
 from capgame.game.service import Service
@@ -20,22 +19,24 @@ from capgame.i18n import about_another_player, in_level_words, region_name, tr, 
 from capgame.records.replay_file import parse_replay
 from capgame.records.share_text import OUTCOME_LABELS, format_stars
 from capgame.records.verification import load_replay_level, verify
-from capgame.render.canvas import Canvas, Rect
-from capgame.render.copies.cells import name_width
+from capgame.render.canvas import Canvas
 from capgame.render.copies.drawing import legend_spans
-from capgame.render.map.chip_data import PictureOptions, draw_data_rows
-from capgame.render.map.region_title import region_title
-from capgame.render.palette import Palette
 from capgame.render.report import overview, overview_html
 from capgame.render.report.budget_history import answered_at, budgets_over_time
-from capgame.render.report.capture import CapturedRun, FrameRecorder
+from capgame.render.report.capture import CapturedRun, FrameRecorder, rebuilt_views
+from capgame.render.report.drawings import PAGE_PALETTE, DrawingStore
 from capgame.render.report.html import interactive_page
+from capgame.render.report.map_tips import map_tips
+from capgame.render.report.playback_map import map_data, map_height
 from capgame.render.report.result_rows import report_table, runs_html
+from capgame.render.report.timeline import draw_report_timeline, timeline_data
 from capgame.values.units import SECOND_US, format_clock, format_fraction
 from capgame.views.debrief.ending import correctness_usage
+from capgame.views.request_path import path_to_show
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.timeline import fault_spans
-from capgame.views.shift.view import NodeView, ShiftView
+from capgame.views.shift.view import FlightView, MoveMark, ShiftView
+from capgame.views.timeline.finished import result_timeline
+from capgame.views.timeline.view import TimelineView
 from capgame.views.wording.anomalies import anomaly_name, can_quote_checker, describe_anomaly
 from capgame.views.wording.correctness import (
     format_cost,
@@ -44,71 +45,96 @@ from capgame.views.wording.correctness import (
 )
 from capgame.views.wording.dirty_reads import describe_dirty_read
 
-FORMAT = "capgame-film-1"
 MAX_FLIGHTS = 30_000
 MAX_WRONG_ANSWERS = 2_000
-COPY_AREA = Rect(0, 0, 24, 5)  # in cells; `CHIP` in map.js has room for it
 LEGEND_WIDTH = 400
-NAMED_PALETTE = Palette(**{name: name for name in Palette.__slots__})  # the page has a CSS variable for each colour
-TITLE_WIDTH = 24  # of a region, in cells
-PER_FRAME_FIELDS = ("nodes", "groups", "cuts", "noise", "headline", "attention", "regions", "knobs", "things", "seats")
+
+
+class PageSize(NamedTuple):
+    """The room for the drawings on one kind of page, in cells."""
+
+    columns: int
+    columns_per_region: int  # many regions make the map wider, and its cells smaller
+    rows: int  # of the map and the timeline together, unless the machines need more
+
+
+PAGE_SIZES = {"wide": PageSize(100, 16, 26), "narrow": PageSize(56, 14, 30)}
+MAX_CHART_ROWS = 40
 
 
 @in_level_words
 def playback_data(captured: CapturedRun) -> dict[str, Any]:
     """Return the page's data in a JSON-serializable form."""
     result = captured.result
-    level = captured.level
     judged = captured.run.judged
     final_view = build_shift_view(judged, pictures=False)
+    drawings = DrawingStore()
+    products = []
+    for service, recorded in zip(judged.services, captured.views, strict=True):
+        views = rebuilt_views(recorded)
+        timeline = result_timeline(captured.scored, service.name, final_view.faults)
+        pages = {
+            name: _drawings_data(size, views, timeline, final_view.moves, drawings) for name, size in PAGE_SIZES.items()
+        }
+        products.append(_product_data(service, views, result) | pages | {"flights": _flights(recorded)})
     return {
-        "format": FORMAT,
-        "until": min(level.duration_us, round(result.virtual_s * SECOND_US)),
+        "until": min(captured.level.duration_us, round(result.virtual_s * SECOND_US)),
         "score": result.score,
-        "log": as_json(final_view.log[::-1]),
-        "faults": as_json(tuple(fault for fault in fault_spans(judged) if fault.kind != "warning")),
-        "moves": as_json(final_view.moves),
-        "titles": {region.name: region_title(region.name, TITLE_WIDTH) for region in level.cluster.regions},
-        "links": as_json(final_view.links),
+        "log": [(line.at, line.kind, line.text) for line in reversed(final_view.log)],
+        "fault_starts": [fault.began for fault in result.faults],
+        "moves": final_view.moves,
         "worst": judged.services.index(captured.run.service),
-        "products": [_product_data(*product, result) for product in zip(judged.services, captured.views, strict=True)],
+        "products": products,
+        "drawings": drawings.data(),
+    }
+
+
+def _drawings_data(
+    size: PageSize,
+    views: Sequence[ShiftView],
+    timeline: TimelineView,
+    moves: Sequence[MoveMark],
+    drawings: DrawingStore,
+) -> dict[str, Any]:
+    """Return the map and the timeline for one kind of page. The map gets the rows that the timeline leaves."""
+    drawn = draw_report_timeline(timeline, moves, PAGE_PALETTE, size.columns, MAX_CHART_ROWS)
+    width = max(size.columns, size.columns_per_region * len(timeline.rows))
+    height = map_height(views[0], width, size.rows - drawn.canvas.height)
+    return {
+        "map": map_data(views, width, height, drawings),
+        "timeline": timeline_data(drawn, drawings),
     }
 
 
 def _product_data(service: Service, views: Sequence[ShiftView], result: RunResult) -> dict[str, Any]:
     product_result = next((product for product in result.products if product.name == service.name), result)
-    flights = list(dict.fromkeys(flight for view in views for flight in view.flights))
     return {
         "name": service.name,
         "uptime": _budget_data(product_result.uptime),
         "truth": _budget_data(product_result.truth),
-        "seconds": [
-            [row.offered, row.in_time, row.late, row.refused + row.unanswered, row.wrong - row.waived]
-            for row in product_result.timeline
-        ],
         "at": [view.now for view in views],
         "stands": budgets_over_time(service, [view.now for view in views]),
         "frames": [_frame_data(view) for view in views],
-        "flights": as_json(tuple(flights[:: 1 + len(flights) // MAX_FLIGHTS])),
         "wrongs": _first_wrong_answers(service),
     }
 
 
+def _flights(views: Sequence[ShiftView]) -> list[FlightView]:
+    flights = list(dict.fromkeys(flight for view in views for flight in view.flights))
+    return flights[:: 1 + len(flights) // MAX_FLIGHTS]
+
+
 def _frame_data(view: ShiftView) -> dict[str, Any]:
-    legend = legend_spans(Canvas(0, 0, NAMED_PALETTE), view, LEGEND_WIDTH)
+    legend = legend_spans(Canvas(0, 0, PAGE_PALETTE), view, LEGEND_WIDTH)
+    worst = path_to_show(view.paths)
     return {
-        **{name: as_json(getattr(view, name)) for name in PER_FRAME_FIELDS},
-        "copies": {node.name: _copy_data(view, node) for node in view.nodes if node.state != "down"},
+        "headline": (view.headline.tag, view.headline.mood, view.headline.sentence),
+        "knobs": [(knob.name, knob.value) for knob in view.knobs],
+        "things": view.things,
         "legend": [(span.text, span.fg) for span in legend],
-        "customer": as_json(view.customer),
+        "tips": map_tips(view),
+        "worst": worst.region if worst else "",
     }
-
-
-def _copy_data(view: ShiftView, node: NodeView) -> list[list[tuple[str, int, str | None, str | None]]]:
-    """Draw a replica's data as the game does. Return the rows as runs: text, width, colour and background."""
-    canvas = Canvas(COPY_AREA.width, COPY_AREA.height, NAMED_PALETTE, background="chip")
-    draw_data_rows(canvas, COPY_AREA, node, view, PictureOptions(COPY_AREA.width, name_width(view.copies), None))
-    return [[run[:4] for run in line] for line in canvas.lines()]
 
 
 def _budget_data(budget: SloResult) -> dict[str, Any]:
@@ -149,7 +175,7 @@ def _operation_data(op: Operation) -> dict[str, Any]:
     }
 
 
-SCRIPTS = ("common.js", "map.js", "course.js", "shift.js")
+SCRIPTS = ("common.js", "drawing.js", "map.js", "timeline.js", "shift.js")
 
 
 def page_of_replay(replay: str, file_name: str, site: str) -> str:

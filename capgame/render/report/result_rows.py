@@ -14,6 +14,7 @@ from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.rows import Reading, ResultRow, ResultTable, result_table
 from capgame.views.debrief.view import offer_views
 from capgame.views.wording.designs import describe_design
+from capgame.views.wording.scores import describe_overspending, is_capped
 
 # Positions along a meter, in percent of its limit.
 _LIMIT, _SPILL_MIN, _END = 100, 104, 120
@@ -30,9 +31,21 @@ def report_table(captured: CapturedRun) -> ResultTable:
     )
     names = tr("overview.row-run", offer=view.yours.name), tr("overview.row-idle", count=len(result.moves_done))
     own, *idle = (replace(row, name=name) for row, name in zip(table.runs, names, strict=False))
-    others = tuple(_with_design_in_words(row, view.yours) for row in table.others)
-    runs = (_with_design_in_words(own, view.yours), *idle)
-    return replace(table, runs=runs, others=others, heading=tr("result.best-known"))
+    runs = [_with_design_in_words(own, view.yours), *idle]
+    others = [_with_design_in_words(row, view.yours) for row in table.others]
+    return replace(
+        table,
+        runs=tuple(map(_with_loss_in_words, runs)),
+        others=tuple(map(_with_loss_in_words, others)),
+        heading=tr("result.best-known"),
+    )
+
+
+def _with_loss_in_words(row: ResultRow) -> ResultRow:
+    """Replace the game's `lost +39%`, which stands for a score that says only that the run was lost."""
+    if row.play is None or not row.is_lost or not is_capped(row.play) or not row.play.overspent:
+        return row
+    return replace(row, verdict=punctuate("{}, {}", tr("result.lost"), describe_overspending(row.play)))
 
 
 def _with_design_in_words(row: ResultRow, own: PlayPoint) -> ResultRow:

@@ -7,7 +7,9 @@ Other text is positioned cell by cell in the reader's monospaced font.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import lru_cache
 from html import escape
+from typing import NamedTuple
 
 from capgame.render.canvas import Canvas, StyledRun
 from capgame.render.text import split_cells
@@ -16,7 +18,6 @@ CELL_WIDTH, CELL_HEIGHT = 10, 20  # pixels
 FONTS = "DejaVu Sans Mono, Menlo, Consolas, Noto Sans Mono CJK SC, PingFang SC, Microsoft YaHei, monospace"
 FONT_SIZE = 16
 TEXT_BASELINE_PX = 15
-_SQUARE_STROKE = 'stroke-linecap="square" shape-rendering="crispEdges"'
 
 # Filled parts of a cell, in eighths: left, top, right, bottom.
 _BLOCK_EXTENTS = {
@@ -26,7 +27,9 @@ _BLOCK_EXTENTS = {
     **{glyph: (0, 0, n, 8) for n, glyph in enumerate("▏▎▍▌▋▊▉", 1)},
 }  # fmt: skip
 _SHADE_OPACITIES = {"░": "0.28", "▒": "0.52", "▓": "0.76"}
-_DIAGONALS = {"╱": "/", "╲": "\\", "╳": "/\\"}
+_QUADRANT_PAIRS = {"▚": "▘▗", "▞": "▝▖"}
+_RISING, _FALLING = "m0 20l10-20", "l10 20"
+_DIAGONALS = {"╱": (_RISING,), "╲": (_FALLING,), "╳": (_RISING, _FALLING)}
 # Arms from the middle of the cell: up, down, left, right; capitals are heavy.
 _BOX_ARMS = {
     "─": "lr", "│": "ud", "╭": "rd", "╮": "ld", "╰": "ru", "╯": "lu", "┌": "rd", "┐": "ld", "└": "ru", "┘": "lu",
@@ -34,7 +37,7 @@ _BOX_ARMS = {
     "┗": "RU", "┛": "LU", "┣": "UDR", "┫": "UDL", "┻": "LRU", "┳": "LRD", "╋": "LRUD", "╸": "L", "╺": "R", "╹": "U",
     "╻": "D",
 }  # fmt: skip
-_ARM_ENDS = {"u": (5, 0), "d": (5, 20), "l": (0, 10), "r": (10, 10)}
+_ARMS = {"u": "m5 10v-10", "d": "m5 10v10", "l": "m5 10h-5", "r": "m5 10h5"}
 _BRAILLE_RANGE = range(0x2800, 0x2900)
 _BRAILLE_DOTS = (
     (0x01, 0, 0),
@@ -48,6 +51,33 @@ _BRAILLE_DOTS = (
 )
 
 
+class SvgElement(NamedTuple):
+    tag: str
+    attributes: dict[str, str | int]
+    text: str = ""
+
+    def markup(self) -> str:
+        attributes = " ".join(f'{name}="{value}"' for name, value in self.attributes.items())
+        if not self.text:
+            return f"<{self.tag} {attributes}/>"
+        return f"<{self.tag} {attributes}>{escape(self.text, quote=False)}</{self.tag}>"
+
+
+class _Pen(NamedTuple):
+    """How a path is painted. The shapes of a run that share a pen become one path."""
+
+    paint: str  # the attribute that gets the colour
+    attributes: tuple[tuple[str, str], ...]
+
+
+_CRISP = ("shape-rendering", "crispEdges")
+_BLOCK_PEN = _Pen("fill", (_CRISP,))
+_DIAGONAL_PEN = _Pen("stroke", (("stroke-width", "1.5"),))
+_DOT_PEN = _Pen("stroke", (("stroke-width", "2"), ("stroke-linecap", "round")))
+_LIGHT_PEN = _Pen("stroke", (("stroke-width", "1"), ("stroke-linecap", "square"), _CRISP))
+_HEAVY_PEN = _Pen("stroke", (("stroke-width", "3"), ("stroke-linecap", "square"), _CRISP))
+
+
 def canvas_to_svg(canvas: Canvas, foreground: str, background: str) -> str:
     """Return the canvas as an SVG. `foreground` and `background` apply to cells without a colour."""
     width, height = canvas.width * CELL_WIDTH, canvas.height * CELL_HEIGHT
@@ -59,77 +89,73 @@ def canvas_to_svg(canvas: Canvas, foreground: str, background: str) -> str:
     for y, runs in enumerate(canvas.lines()):
         x = 0
         for run in runs:
-            body += _run_elements(run, x, y, foreground, background)
+            body += (element.markup() for element in run_elements(run, x, y, foreground, background))
             x += run.width
     return "\n".join([svg_tag, *body, "</svg>", ""])
 
 
-def _run_elements(run: StyledRun, x: int, y: int, foreground: str, background: str) -> Iterator[str]:
+def run_elements(run: StyledRun, x: int, y: int, foreground: str, background: str) -> Iterator[SvgElement]:
+    """Yield the elements that draw a run whose first cell is (x, y)."""
     fg, bg = run.fg or foreground, run.bg or background
     if run.reverse:
         fg, bg = bg, fg
     left = x * CELL_WIDTH
     top = y * CELL_HEIGHT
     if bg != background:
-        yield f'<rect x="{left}" y="{top}" width="{run.width * CELL_WIDTH}" height="{CELL_HEIGHT}" fill="{bg}"/>'
+        width = run.width * CELL_WIDTH
+        yield SvgElement("rect", {"x": left, "y": top, "width": width, "height": CELL_HEIGHT, "fill": bg})
     glyphs: list[tuple[int, str]] = []
+    paths: dict[_Pen, list[str]] = {}
     for column, letter in enumerate(split_cells(run.text)):
+        if not letter.strip():
+            continue
         at = left + column * CELL_WIDTH
         if len(letter.encode("utf-16-le")) > 2:  # SVG viewers position surrogate pairs inconsistently
-            yield from _text_elements([(at, letter)], top, fg, run)
-        elif letter.strip() and (shape := _glyph_shape(letter, at, top, fg)):
-            yield shape
-        elif letter.strip():
+            yield _text_element([(at, letter)], top, fg, run)
+        elif shapes := _glyph_shapes(letter):
+            for pen, outline in shapes:
+                paths.setdefault(pen, []).append(f"M{at} {top}{outline}")
+        else:
             glyphs.append((at, letter))
-    yield from _text_elements(glyphs, top, fg, run)
-
-
-def _text_elements(glyphs: list[tuple[int, str]], top: int, fg: str, run: StyledRun) -> Iterator[str]:
-    """Yield one `<text>` element that positions each glyph individually."""
+    for pen, outlines in paths.items():
+        yield SvgElement("path", {"d": "".join(outlines), pen.paint: fg, **dict(pen.attributes)})
     if glyphs:
-        positions = " ".join(str(x) for x, _ in glyphs)
-        style = ' font-weight="bold"' if run.bold else ""
-        style += ' text-decoration="underline"' if run.underline else ""
-        letters = escape("".join(glyph for _, glyph in glyphs), quote=False)
-        yield f'<text x="{positions}" y="{top + TEXT_BASELINE_PX}" fill="{fg}"{style}>{letters}</text>'
+        yield _text_element(glyphs, top, fg, run)
 
 
-def _glyph_shape(glyph: str, x: int, y: int, fg: str) -> str:
+def _text_element(glyphs: list[tuple[int, str]], top: int, fg: str, run: StyledRun) -> SvgElement:
+    """Return one `<text>` element that positions each glyph individually."""
+    positions = " ".join(str(x) for x, _ in glyphs)
+    attributes: dict[str, str | int] = {"x": positions, "y": top + TEXT_BASELINE_PX, "fill": fg}
+    if run.bold:
+        attributes["font-weight"] = "bold"
+    if run.underline:
+        attributes["text-decoration"] = "underline"
+    return SvgElement("text", attributes, "".join(glyph for _, glyph in glyphs))
+
+
+@lru_cache(1024)
+def _glyph_shapes(glyph: str) -> tuple[tuple[_Pen, str], ...]:
+    """Return a glyph's outlines, relative to its cell's top left corner; none if it is left to the font."""
     if glyph in _BLOCK_EXTENTS:
-        return _block_rect(_BLOCK_EXTENTS[glyph], x, y, fg)
+        return ((_BLOCK_PEN, _block_outline(_BLOCK_EXTENTS[glyph])),)
     if glyph in _SHADE_OPACITIES:
-        opacity = _SHADE_OPACITIES[glyph]
-        return f'<rect x="{x}" y="{y}" width="{CELL_WIDTH}" height="{CELL_HEIGHT}" fill="{fg}" opacity="{opacity}"/>'
-    if glyph in "▚▞":
-        corners = ((0, 0), (4, 4)) if glyph == "▚" else ((4, 0), (0, 4))
-        return "".join(_block_rect((a, b, a + 4, b + 4), x, y, fg) for a, b in corners)
+        pen = _Pen("fill", (("opacity", _SHADE_OPACITIES[glyph]), _CRISP))
+        return ((pen, _block_outline(_BLOCK_EXTENTS["█"])),)
+    if glyph in _QUADRANT_PAIRS:
+        return tuple((_BLOCK_PEN, _block_outline(_BLOCK_EXTENTS[part])) for part in _QUADRANT_PAIRS[glyph])
     if glyph in _DIAGONALS:
-        return "".join(_diagonal_path(direction, x, y, fg) for direction in _DIAGONALS[glyph])
+        return tuple((_DIAGONAL_PEN, outline) for outline in _DIAGONALS[glyph])
     if glyph in _BOX_ARMS:
-        return "".join(_arm_path(arm, x, y, fg) for arm in _BOX_ARMS[glyph])
+        return tuple((_HEAVY_PEN if arm.isupper() else _LIGHT_PEN, _ARMS[arm.lower()]) for arm in _BOX_ARMS[glyph])
     if ord(glyph) in _BRAILLE_RANGE:
         lit = [(column, row) for bit, column, row in _BRAILLE_DOTS if ord(glyph) & bit]
-        return "".join(f'<circle cx="{x + 2.5 + 5 * c}" cy="{y + 2.5 + 5 * r}" r="1" fill="{fg}"/>' for c, r in lit)
-    return ""
+        return tuple((_DOT_PEN, f"m{2.5 + 5 * column} {2.5 + 5 * row}h0") for column, row in lit)
+    return ()
 
 
-def _block_rect(eighths: tuple[int, int, int, int], x: int, y: int, fg: str) -> str:
+def _block_outline(eighths: tuple[int, int, int, int]) -> str:
     left, top, right, bottom = eighths
     across, down = CELL_WIDTH / 8, CELL_HEIGHT / 8
-    return (
-        f'<rect x="{x + left * across:g}" y="{y + top * down:g}" width="{(right - left) * across:g}" '
-        f'height="{(bottom - top) * down:g}" fill="{fg}" shape-rendering="crispEdges"/>'
-    )
-
-
-def _diagonal_path(direction: str, x: int, y: int, fg: str) -> str:
-    from_y, to_y = (y + CELL_HEIGHT, y) if direction == "/" else (y, y + CELL_HEIGHT)
-    return f'<path d="M{x} {from_y}L{x + CELL_WIDTH} {to_y}" stroke="{fg}" stroke-width="1.5"/>'
-
-
-def _arm_path(arm: str, x: int, y: int, fg: str) -> str:
-    across, down = _ARM_ENDS[arm.lower()]
-    width = 3 if arm.isupper() else 1
-    return (
-        f'<path d="M{x + 5} {y + 10}L{x + across} {y + down}" stroke="{fg}" stroke-width="{width}" {_SQUARE_STROKE}/>'
-    )
+    width = (right - left) * across
+    return f"m{left * across:g} {top * down:g}h{width:g}v{(bottom - top) * down:g}h{-width:g}z"

@@ -61,6 +61,7 @@ class DrawnRow(NamedTuple):
 class DrawnChart(NamedTuple):
     rows: tuple[DrawnRow, ...]
     axis_y: int | None
+    unplaced_lanes: int = 0  # above the regions, for the faults of no one region
 
 
 def name_width(regions: Iterable[str]) -> int:
@@ -113,7 +114,7 @@ class _Chart:
             canvas.put_spans(self._axis.left, y + 1, *outcome_legend(canvas, totals, canvas.width - self._axis.left))
         legend = [] if shares.has_legend else outcome_legend(canvas, totals, self._axis.columns // 3)
         self._draw_axis(canvas, y, () if shares.unplaced else self._unplaced, legend)
-        return DrawnChart(tuple(drawn), y)
+        return DrawnChart(tuple(drawn), y, shares.unplaced)
 
     def _bars(self, faults: Sequence[TimelineFault], *, is_brief: bool = False) -> tuple[FaultBar, ...]:
         bars = []

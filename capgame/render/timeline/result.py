@@ -54,7 +54,7 @@ def draw_shift_overview(canvas: Canvas, report: DebriefView, marked: Sequence[It
     options = ChartOptions(marks=() if lanes else tuple(mark.at for mark in marks))
     chart = draw_chart(canvas, chart_rows, view, axis, options)
     for row, y, _ in chart.rows:
-        canvas.put_spans(axis.right, y, *_totals(canvas.palette, row))
+        canvas.put_spans(axis.right, y, *totals_spans(canvas.palette, row))
     if totals_right < canvas.width:
         _draw_medians(canvas, chart)
     if marked:
@@ -86,11 +86,7 @@ def draw_lanes(canvas: Canvas, report: DebriefView, lanes: Sequence[Lane]) -> in
     return y
 
 
-def _move_lanes(axis: TimeAxis, marks: Sequence[Mark], most: int) -> list[list[Mark]]:
-    return split_into_lanes(axis, marks, most) if marks and most > 0 else []
-
-
-def _totals(palette: Palette, row: TimelineRow) -> list[Span]:
+def totals_spans(palette: Palette, row: TimelineRow) -> list[Span]:
     """Count a region's harms. As on the meter, the late requests are among the failed ones."""
     totals = row.totals
     spans = []
@@ -103,8 +99,12 @@ def _totals(palette: Palette, row: TimelineRow) -> list[Span]:
     return spans
 
 
+def _move_lanes(axis: TimeAxis, marks: Sequence[Mark], most: int) -> list[list[Mark]]:
+    return split_into_lanes(axis, marks, most) if marks and most > 0 else []
+
+
 def _totals_width(palette: Palette, view: TimelineView) -> int:
-    return max((spans_width(_totals(palette, row)) for row in view.rows), default=0)
+    return max((spans_width(totals_spans(palette, row)) for row in view.rows), default=0)
 
 
 def _median_width(view: TimelineView) -> int:

@@ -13,7 +13,7 @@ import pytest
 
 from capgame.cli.recordings import load_one_recording, load_recordings
 from capgame.game.headless import run_level
-from capgame.game.results.schema import MoveResult, TimelineRow
+from capgame.game.results.schema import MoveResult
 from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -23,7 +23,7 @@ from capgame.records.share_code import decode_run
 from capgame.render.report import overview
 from capgame.render.report.asciicast import asciicast
 from capgame.render.report.capture import CapturedRun, FrameRecorder
-from capgame.render.report.card import _served_bars, social_card
+from capgame.render.report.card import social_card
 from capgame.render.report.markdown import escape_markdown, markdown_report
 from capgame.render.report.playback_page import playback_page
 from capgame.render.report.text import text_report
@@ -51,9 +51,10 @@ def test_card_is_valid_svg_without_external_references() -> None:
     assert "<img" not in picture
 
 
-def test_card_bar_splits_a_second_into_correct_wrong_and_unserved() -> None:
-    row = TimelineRow(second=0, offered=30, in_time=20, late=1, refused=4, unanswered=5, wrong=5)
-    assert re.findall(r'height="([\d.]+)"', "".join(_served_bars([row]))) == ["48.0", "16.0", "32.0"]
+def test_card_has_the_timeline_with_a_row_for_each_region() -> None:
+    (timeline,) = ElementTree.fromstring(social_card(shot())).findall(".//{*}svg")
+    row_of = {text.text: int(text.attrib["y"]) for text in timeline.findall("{*}text")}
+    assert row_of["US"] < row_of["EUcutoff"] < row_of["EU"]
 
 
 @pytest.mark.slow

@@ -27,6 +27,10 @@ from tests.support.workers import INLINE
 LATE_FREEZE = RunChoices("crdt", "WOSO7", (), ("25s freeze n3",))
 
 
+def in_words(verdict):
+    return verdict.replace("lost +", "lost, over budget by ")
+
+
 @cache
 def capture(level_id, choices):
     return CapturedRun(choices.run(find_level(level_id)), ())
@@ -43,7 +47,7 @@ async def test_report_has_the_rows_and_plays_of_the_result(level_id, choices):
     await analysis.load_rows(INLINE)
 
     def figures(table):
-        return [(row.play.choices, row.uptime, row.correctness, row.verdict) for row in table.rows]
+        return [(row.play.choices, row.uptime, row.correctness, in_words(row.verdict)) for row in table.rows]
 
     assert figures(report_table(captured)) == figures(analysis.table)
     assert {play.choices for play in captured.trade_off.others} == {play.choices for play in analysis.trade_off.others}
@@ -58,8 +62,8 @@ async def test_page_of_a_custom_level_has_the_best_plays_of_the_result():
     page = page_of_replay(format_replay(ScoredRun(level, result)), "my level.html", "")
     in_the_open, _, spoilers = page.partition('<details id="spoilers">')
     shown, folded = (re.findall(r"</div></td><td>([^<]+)</td></tr>", part) for part in (in_the_open, spoilers))
-    assert shown == [row.verdict for row in analysis.table.runs]
-    assert folded == [row.verdict for row in (analysis.table.runs[0], *analysis.table.others)]
+    assert shown == [in_words(row.verdict) for row in analysis.table.runs]
+    assert folded == [in_words(row.verdict) for row in (analysis.table.runs[0], *analysis.table.others)]
     assert analysis.table.others
     assert analysis.trade_off.describe(analysis.trade_off.better_play) in unescape(page)
 

@@ -42,17 +42,6 @@ async function load() {
   return new Response(stream).json();
 }
 
-// Rows in which spans that overlap stand one above the other.
-function rows(spans, begins, ends) {
-  const free = [];
-  return spans.map((span) => {
-    let row = free.findIndex((until) => until <= begins(span));
-    if (row < 0) row = free.length;
-    free[row] = ends(span);
-    return row;
-  });
-}
-
 // ── words for a thing: [data-tip], by pointer, finger or keyboard
 
 const tip = $("tip");

@@ -1,10 +1,12 @@
-// Plays a shift back. What is on the page is a function of `film`, the product that is looked at, and `now`.
+// Plays a shift back. What is on the page is a function of `film`, the product that is looked at, the selected region and `now`.
 
 const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 4, 8];
 const SORTS = { w: "wrong answer", p: "page", m: "move", e: "event" };
 
-let film, product, where, course, flights, marks;
-let now = 0, speed = 1, playing = false, before = 0, shown = -1;
+const narrow = matchMedia("(max-width: 680px)");
+
+let film, product, map, timeline, flights, marks;
+let now = 0, speed = 1, playing = false, before = 0, shown = -1, selected = "";
 
 async function begin() {
   film = await load();
@@ -14,12 +16,12 @@ async function begin() {
     $("product").hidden = false;
   }
   $("speed").append(...SPEEDS.map((each) => h("option", { value: each, selected: each === 1 }, `${each}×`)));
-  const trouble = film.faults[0]?.[2];
+  const trouble = film.fault_starts[0];
   const asked = Number(/^#t=([\d.]+)$/.exec(location.hash)?.[1]) * SECOND;
   now = Math.min(asked || (trouble == null ? 0 : trouble + 2 * SECOND), film.until);
   listen();
   turn(film.worst);
-  if (asked) $("player").scrollIntoView();
+  if (asked) $("budgets").scrollIntoView();
 }
 
 function turn(place) {
@@ -29,25 +31,21 @@ function turn(place) {
     p: film.log.filter(([, kind]) => kind === "fault").map(([at]) => at),
     m: film.moves.filter(([, , done]) => done).map(([at]) => at),
   };
-  marks.e = [0, ...marks.w, ...marks.p, ...marks.m, ...film.log.map(([at]) => at), ...film.faults.map((fault) => fault[2]), film.until];
+  marks.e = [0, ...marks.w, ...marks.p, ...marks.m, ...film.log.map(([at]) => at), ...film.fault_starts, film.until];
   for (const sort of Object.keys(marks)) marks[sort] = [...new Set(marks[sort].map((at) => Math.min(at, film.until)))].sort((a, b) => a - b);
   for (const button of document.querySelectorAll("[data-to]")) button.disabled = !marks[button.dataset.to].length;
-  measure();
+  setUpDrawings();
 }
 
 // ── the page as it stands
 
-function measure() {
-  const frame = product.frames[0];
-  where = places($("map").parentElement.clientWidth, frame.regions, frame.groups, innerWidth > 860 ? 470 : 0);
-  $("map").setAttribute("viewBox", `0 0 ${where.width} ${where.height}`);
-  const width = $("course").parentElement.clientWidth;
-  course = drawCourse(width, film, product);
-  $("course").setAttribute("viewBox", `0 0 ${width} ${course.height}`);
-  $("past").replaceChildren(...course.parts.flat(5).filter(Boolean));
-  $("veil").setAttribute("height", course.height);
-  $("head").setAttribute("d", `M0 0V${course.height - 12}`);
-  flights = seenFlights(product.flights, speed);
+function setUpDrawings() {
+  ({ map, timeline } = narrow.matches ? product.narrow : product.wide);
+  setUpMap(map);
+  setUpTimeline(timeline);
+  $("marks").hidden = !map.shows_copies;
+  $("drawings").style.setProperty("--all-rows", map.height + timeline.rows.length);
+  flights = seenFlights(product.flights, speed, map);
   shown = -1;
   show();
 }
@@ -55,10 +53,8 @@ function measure() {
 function show() {
   const place = Math.max(0, product.at.findLastIndex((at) => at <= now));
   if (place !== shown) showFrame(place);
-  $("dots").replaceChildren(...(calm.matches ? [] : drawFlights(where, flights, now)));
-  const x = course.across(now);
-  $("head").setAttribute("transform", `translate(${x})`);
-  $("veil").setAttribute("x", x);
+  $("dots").replaceChildren(...(calm.matches ? [] : drawFlights(map.networks[map.frames[place].network], flights, now)));
+  showPlayhead(timeline, now);
   if ($("clock").firstChild.data === tenths(now)) return;
   $("clock").firstChild.data = tenths(now);
   $("scrub").value = now / SECOND;
@@ -72,9 +68,8 @@ function showButton() {
 
 function showFrame(place) {
   shown = place;
-  const frame = product.frames[place], focused = document.activeElement?.id;
-  $("things").replaceChildren(...drawMap(where, film, frame).flat(4).filter(Boolean));
-  if (focused && document.activeElement?.id !== focused) $(focused)?.focus({ preventScroll: true });
+  const frame = product.frames[place];
+  showMap(map.frames[place], frame, selected);
   const over = now >= film.until, [uptime, truth, score] = over ? came() : product.stands[place];
   showBudget("uptime", product.uptime, uptime);
   showBudget("truth", product.truth, truth);
@@ -124,20 +119,23 @@ function showProof() {
 }
 
 function proofBars({ proof }) {
-  const operations = proof.slice(0, 5).sort((one, other) => one.at - other.at);
-  const begin = Math.min(...operations.map((op) => op.at)), end = Math.max(...operations.map((op) => op.ended ?? op.at), begin + 1);
-  const across = (at) => 4 + (322 * (at - begin)) / (end - begin);
-  return s("svg", { viewBox: `0 0 330 ${operations.length * 30}`, role: "img", "aria-label": say("browser.witness") }, operations.map((op, i) => {
-    const x = across(op.at), long = Math.max(5, across(op.ended ?? end) - x), lit = op === proof[0];
-    const left = x < 165;
-    return s("g", { "data-tip": `${op.f} ${op.key}\n${say(op.node ? "browser.asked-answered" : "browser.asked", { at: tenths(op.at), who: op.who, node: op.node })}` },
-      s("rect", { x: Math.min(x, 321), y: i * 30 + 17, width: long, height: 8, rx: 2, fill: lit ? "var(--wrong)" : "var(--ok)" }),
-      s("text", { x: left ? x : x + Math.min(long, 326 - x), y: i * 30 + 12, "text-anchor": left ? "start" : "end", "font-size": 11, fill: "var(--data)" }, clip(`${tenths(op.at)} ${op.f} ${op.key}${op.node ? ` ${op.node}` : ""}`, 42)));
+  const operations = proof.toSorted((one, other) => one.at - other.at);
+  const begin = operations[0].at, end = Math.max(...operations.map((op) => op.ended ?? op.at), begin + 1);
+  const across = (at) => (98 * (at - begin)) / (end - begin); // in percent
+  return h("ol", { "aria-label": say("browser.witness") }, operations.map((op) => {
+    const x = across(op.at), width = Math.max(2, across(op.ended ?? end) - x);
+    const bar = s("rect", { x: `${x}%`, width: `${width}%`, height: 7, rx: 2, fill: op === proof[0] ? "var(--wrong)" : "var(--ok)" });
+    const who = say(op.node ? "browser.asked-answered" : "browser.asked", { at: tenths(op.at), who: op.who, node: op.node });
+    return h("li", {}, h("b", {}, `${op.f} ${op.key} `), who, s("svg", { height: 7, "aria-hidden": true }, bar));
   }));
 }
 
 function showLegend({ legend }) {
-  $("marks").replaceChildren(...legend.map(([text, colour]) => h("span", { class: colour }, text)));
+  $("marks").replaceChildren(...legend.map(([text, colour]) => {
+    const span = h("span", {}, text);
+    span.style.color = colour;
+    return span;
+  }));
 }
 
 // What the operator may turn, as it stands now; and what the level is about: money, seats, locks.
@@ -192,7 +190,13 @@ function jump(sort, back = false) {
 function faster(by) {
   speed = SPEEDS[Math.max(0, Math.min(SPEEDS.length - 1, SPEEDS.indexOf(speed) + by))];
   $("speed").value = speed;
-  flights = seenFlights(product.flights, speed);
+  flights = seenFlights(product.flights, speed, map);
+}
+
+// Selects the region under a click, or lets go of it.
+function select({ target }) {
+  selected = target.dataset.region === selected ? "" : target.dataset.region;
+  go(now);
 }
 
 function listen() {
@@ -203,10 +207,12 @@ function listen() {
   $("product").onchange = () => turn(Number($("product").value));
   $("scrub").oninput = () => go($("scrub").value * SECOND);
   for (const button of document.querySelectorAll("[data-to]")) button.onclick = () => jump(button.dataset.to, "back" in button.dataset);
-  const drag = (event) => { if (event.buttons) go(course.until(event.clientX - $("course").getBoundingClientRect().left)); };
-  $("course").onpointerdown = (event) => { $("course").setPointerCapture(event.pointerId); drag(event); };
-  $("course").onpointermove = drag;
-  new ResizeObserver(([{ contentRect }]) => { if (Math.abs(contentRect.width - where.width) > 1) measure(); }).observe($("map").parentElement);
+  const drag = (event) => { if (event.buttons) go(timeAt(timeline, event)); };
+  $("timeline").onpointerdown = (event) => { $("timeline").setPointerCapture(event.pointerId); drag(event); };
+  $("timeline").onpointermove = drag;
+  $("hotspots").onclick = select;
+  $("hotspots").onkeydown = (event) => { if (event.key === "Enter") select(event); };
+  narrow.onchange = setUpDrawings;
   addEventListener("keydown", press);
 }
 
