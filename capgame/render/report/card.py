@@ -104,9 +104,13 @@ def _timeline_element(run: ScoredRun) -> str:
     columns = FEW_REGIONS_COLUMNS if len(view.rows) <= 2 else TIMELINE_COLUMNS
     scale = (WIDTH - 2 * MARGIN) / (columns * CELL_WIDTH)
     rows = int(TIMELINE_HEIGHT / (scale * CELL_HEIGHT))
-    canvas = draw_report_timeline(view, (), DARK_PALETTE, columns, rows).canvas
+    canvas, _, bands = draw_report_timeline(view, (), DARK_PALETTE, columns, rows)
     top = TIMELINE_TOP + (TIMELINE_HEIGHT - canvas.height * CELL_HEIGHT * scale) / 2
     picture = canvas_to_svg(canvas, DARK_PALETTE.text, DARK_PALETTE.background)
+    for band in bands[::2]:  # stripes show whose row a fault stands in
+        _, y, width, height = band.rect
+        area = f'y="{y * CELL_HEIGHT}" width="{width * CELL_WIDTH}" height="{height * CELL_HEIGHT}"'
+        picture += f'<rect {area} fill="{DARK_PALETTE.text}" opacity="0.07"/>'
     return f'<g transform="translate({MARGIN} {top:.0f}) scale({scale:.3f})">{picture}</g>'
 
 
@@ -118,7 +122,7 @@ def _footer_elements(captured: CapturedRun) -> Iterator[str]:
     for line, start in enumerate(range(0, len(code), CODE_LINE_LENGTH)):
         yield _svg_text(
             MARGIN,
-            558 + 26 * line,
+            570 + 26 * line,
             code[start : start + CODE_LINE_LENGTH],
             18.5,
             DARK_PALETTE.muted,

@@ -15,17 +15,23 @@ from capgame.render.timeline.moves import Mark, draw_move_lane, split_into_lanes
 from capgame.render.timeline.result import totals_spans
 from capgame.values.units import format_clock
 from capgame.views.shift.view import MoveMark
-from capgame.views.timeline.view import OutcomeCounts, TimelineFault, TimelineRow, TimelineView, count_outcomes
+from capgame.views.timeline.view import OutcomeCounts, TimelineRow, TimelineView, count_outcomes
 
 _MOVE_LANES_MAX = 3
 _COLUMNS_FOR_TOTALS = 48  # that the axis must keep
 
 
+class Band(NamedTuple):
+    """The cells of one region's faults and outcomes, or of the faults of no one region."""
+
+    row: TimelineRow
+    rect: Rect
+
+
 class DrawnTimeline(NamedTuple):
     canvas: Canvas
     axis: TimeAxis
-    chart: DrawnChart
-    unplaced: tuple[TimelineFault, ...]  # the faults of no one region
+    bands: list[Band]
 
 
 def draw_report_timeline(
@@ -46,25 +52,34 @@ def draw_report_timeline(
             canvas.put_spans(axis.right, drawn.y, *totals_spans(palette, drawn.row))
     for y, lane in enumerate(lanes, chart_rows):
         draw_move_lane(canvas, y, axis, lane)
-    return DrawnTimeline(canvas, axis, chart, view.faults)
+    return DrawnTimeline(canvas, axis, _bands(view, chart, width))
 
 
 def timeline_data(timeline: DrawnTimeline, drawings: DrawingStore) -> dict[str, Any]:
-    """Return a timeline for the page's script. A band covers a region's outcomes and faults, and a tip one column."""
-    canvas, axis, chart, unplaced = timeline
-    last_rows = [(drawn.row, drawn.y) for drawn in chart.rows]
-    if chart.unplaced_lanes:
-        last_rows.insert(0, (TimelineRow("", unplaced), chart.unplaced_lanes - 1))
+    """Return a timeline for the page's script. Each tip covers one column of a band."""
+    canvas, axis, bands = timeline
     tips = []
-    bands = []
-    top = 0
-    for row, y in last_rows:
-        band = Rect(0, top, canvas.width, y + 1 - top)
-        bands.append(band)
+    for row, rect in bands:
         for x, text in enumerate(_column_tips(row, axis), axis.left):
-            tips.append((band._replace(x=x, width=1), text))
-        top = band.bottom
-    return {"width": canvas.width, "rows": drawings.add(canvas), "bands": bands, **axis._asdict(), "tips": tips}
+            tips.append((rect._replace(x=x, width=1), text))
+    return {
+        **axis._asdict(),
+        "width": canvas.width,
+        "rows": drawings.add(canvas),
+        "bands": [band.rect for band in bands],
+        "tips": tips,
+    }
+
+
+def _bands(view: TimelineView, chart: DrawnChart, width: int) -> list[Band]:
+    bands = []
+    top = chart.unplaced_lanes
+    if top:
+        bands.append(Band(TimelineRow("", view.faults), Rect(0, 0, width, top)))
+    for drawn in chart.rows:
+        bands.append(Band(drawn.row, Rect(0, top, width, drawn.y + 1 - top)))
+        top = drawn.y + 1
+    return bands
 
 
 def _column_tips(row: TimelineRow, axis: TimeAxis) -> list[str]:

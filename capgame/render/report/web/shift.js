@@ -92,7 +92,7 @@ function came() {
 
 function showBudget(name, half, left) {
   const lost = (1e6 - left) / 1e6 * half.budget;
-  const label = say("browser.used", { share: percent(1 - left / 1e6) });
+  const label = say("browser.used", { share: `${Math.ceil((1e6 - left) / 1e4)}%` });
   $(`${name}-left`).textContent = label;
   $(`${name}-came`).hidden = now < film.until; // what the whole shift came to
   $(`${name}-bar`).style.width = `${100 - Math.max(0, left) / 1e4}%`;
