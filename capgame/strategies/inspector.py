@@ -156,7 +156,7 @@ class ReplicaInspector:
     def quorum(self, name: str, op: Operation) -> Quorum | None:
         """Return the replicas that a running node would now need for such a request; None if it needs no others.
 
-        This is not asked of a strategy that works `by_majority`.
+        A strategy that works `by_majority` and estimates its latency (`Strategy.asked`) need not say.
         """
         return None
 

@@ -203,6 +203,7 @@ def _lacks_nearer_quorum(leg, reason, op, requests, server):
     nearer = [name for name in replicas if geography.rtt_us[leg.source, geography.nodes[name]] < leg.round_trip_us]
     for state in requests.states_during(op):
         able = [name for name in nearer if state.machines[name].running]
+        able = [name for name in able if name == server or not _is_sluggish(state.machines[name])]
         able = [name for name in able if not _is_silenced(requests, state, server, name)]
         if len(able) < _quorum_size(reason.quorum, state, server, replicas):
             return True
@@ -233,14 +234,17 @@ def _copies_together(reason, requests):
     regions = requests.service.cluster.geography.nodes
 
     def lost_them(op):
-        replicas = _replicas_asked(op, requests, op.asked)
+        return any(lost_them_at(op, node) for node in regions if _may_have_asked(op, node))
+
+    def lost_them_at(op, node):
+        replicas = _replicas_asked(op, requests, node)
         together = [name for name in replicas if regions[name] == reason.region]
         if (len(together), len(replicas)) != (reason.count, reason.total):
             return False
-        return any(all(is_gone(state, op, name) for name in together) for state in requests.states_during(op))
+        return any(all(is_gone(state, node, name) for name in together) for state in requests.states_during(op))
 
-    def is_gone(state, op, name):
-        return not state.machines[name].running or _is_silenced(requests, state, op.asked, name)
+    def is_gone(state, node, name):
+        return not state.machines[name].running or _is_silenced(requests, state, node, name)
 
     if reason.total - reason.count >= reason.needed:
         yield "the other copies were enough"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from capgame.analyses.account.obstacles import ClusterState
+from capgame.analyses.account.obstacles import STOPPED, ClusterState, Trouble
 from capgame.analyses.account.quorums import find_quorum, replicas_in_reach
 from capgame.analyses.account.reasons import Leg, LegKind, TooFar
 from capgame.checkers.history.operation import OK, Operation
@@ -37,14 +37,25 @@ def find_distance(service: Service, state: ClusterState, op: Operation, node: st
         geography = _without_short_cuts(geography, state, server, quorum, farthest)
     client_us = geography.client_rtt_us[geography.groups[op.group], geography.nodes[node]]
     takes_us = client_us + baseline_at_node(service, geography, node, f).total_us
+    takes_us = max(takes_us, sum(leg.round_trip_us for leg in legs))  # a user's strategy may have no estimate
     role = service.config.strategy.leader_word()
     return TooFar(node, is_read, takes_us, op.deadline_us, tuple(legs), role, quorum.name if quorum else "")
 
 
+def find_way_round_slow(service: Service, state: ClusterState, op: Operation, node: str) -> TooFar | None:
+    """Like `find_distance`, but for a quorum without the slow replicas. Return None if no other node is slow."""
+    path = node, find_server(service, state, op, node)
+    slow = [name for name, condition in state.nodes.items() if condition.slowness and name not in path]
+    if not slow:
+        return None
+    silent = {name: replace(state.nodes[name], outage=Trouble.PAUSED) for name in slow}
+    return find_distance(service, replace(state, nodes={**state.nodes, **silent}), op, node)
+
+
 def find_server(service: Service, state: ClusterState, op: Operation, node: str) -> str:
-    """Return the leader to which `node` passes such a request, or else `node` itself."""
+    """Return the running leader to which `node` passes such a request, or else `node` itself."""
     leader = state.nodes[node].forwards_to
-    if not leader or state.is_chain:
+    if not leader or state.is_chain or state.nodes[leader].outage in STOPPED:
         return node
     f = READ if op.f in READ_OPERATIONS else WRITE
     return leader if baseline_at_node(service, service.cluster.geography, node, f, leader).road_us else node

@@ -22,7 +22,7 @@ from capgame.analyses.account import reasons
 from capgame.analyses.account.agreement import SWITCHES, Agreement, likeness
 from capgame.analyses.account.causes import Causes
 from capgame.analyses.account.detours import common_detour, find_detour
-from capgame.analyses.account.distance import explains, find_distance, find_server
+from capgame.analyses.account.distance import explains, find_distance, find_server, find_way_round_slow
 from capgame.analyses.account.findings import SPLIT_MIN_COUNT, SPLIT_MIN_PART, calm_until_us
 from capgame.analyses.account.items import Item
 from capgame.analyses.account.obstacles import (
@@ -199,8 +199,8 @@ def _reasons_at(service: Service, state: ClusterState, op: Operation, node: str)
     """Yield the possible reasons that depend on the `node` to which a request went, the likeliest first."""
     if reason_code(op.why) is ReasonCode.NO_SHARE:
         yield from _exhausted_share(service, node, op.key)
-    distance = find_distance(service, state, op, node)
     if op.completion is OK:
+        distance = find_distance(service, state, op, node)
         if distance and distance.is_beyond_deadline:
             yield distance
         obstacles = lateness_obstacles(state, op.group, [node])
@@ -217,8 +217,16 @@ def _reasons_at(service: Service, state: ClusterState, op: Operation, node: str)
     for obstacle in _in_way_of_reads(obstacles) if op.f in READ_OPERATIONS else obstacles:
         yield _as_reason(service, state, obstacle)
     yield from slow_quorum(service, state, op, find_server(service, state, op, node))
-    if distance and (not op.why or reason_code(op.why) in SYMPTOMS):  # a refusal has a reason of its own
+    if not op.why or reason_code(op.why) in SYMPTOMS:  # a refusal has a reason of its own
+        yield from _distances(service, state, op, node)
+
+
+def _distances(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
+    """Yield the ways that a request may have gone. Only the time of an answer shows that it avoided a slow replica."""
+    if distance := find_distance(service, state, op, node):
         yield distance
+    if op.completion in (OK, None) and (longer := find_way_round_slow(service, state, op, node)):
+        yield longer
 
 
 def _in_way_of_reads(obstacles: Iterable[Obstacle]) -> list[Obstacle]:
@@ -332,7 +340,9 @@ def _typical(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> Re
 def _typical_distance(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> reasons.TooFar:
     """Return the commonest way of some requests, with the median time of the answers that came by it."""
     distances = {op_id: reason for op_id, reason in alike.items() if isinstance(reason, reasons.TooFar)}
-    [(legs, _)] = Counter(distance.legs for distance in distances.values()).most_common(1)
+    # A request to a node that knew no leader has no known way.
+    ways = Counter(distance.legs for distance in distances.values() if distance.legs)
+    legs = max(ways, key=ways.__getitem__, default=())
     same_way = {op_id: distance for op_id, distance in distances.items() if distance.legs == legs}
     [(typical, _)] = Counter(same_way.values()).most_common(1)
     with_deadline = (op for op in operations if op.id in same_way and op.deadline_us == typical.deadline_us)

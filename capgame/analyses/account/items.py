@@ -7,7 +7,7 @@ from decimal import Decimal
 from enum import Enum, StrEnum, auto
 
 from capgame.analyses.account.causes import Causes, Omission
-from capgame.analyses.account.reasons import Explanation, NoFailover, NoPromotion, Reason
+from capgame.analyses.account.reasons import DesignFlaw, Explanation, NoFailover, NoPromotion, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.history.operation import Operation
 from capgame.game.results.schema import Takeover
@@ -67,6 +67,12 @@ class Item:
     @property
     def reason(self) -> Reason | None:
         return self.explanation.reason if self.explanation else None
+
+    @property
+    def blames_design(self) -> bool:
+        """Whether one of its reasons comes from where the machines are, or from a promotion that nobody made."""
+        second = self.explanation.second if self.explanation else None  # it comes only with such a reason
+        return second is not None or isinstance(self.reason, DesignFlaw) or isinstance(self.failover, NoPromotion)
 
     @property
     def causes(self) -> Causes:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator
 
 from capgame.analyses.account import reasons
@@ -20,11 +19,10 @@ def find_quorum(service: Service, state: ClusterState, op: Operation, server: st
     """Return the replicas that `server` needs for a request, or None if it needs no others or that is unknown."""
     if state.nodes[server].outage in STOPPED:
         return None
+    if quorum := ask(service.inspector.quorum, server, op):
+        return quorum
     voters = state.nodes[server].voters
-    if not voters:
-        return ask(service.inspector.quorum, server, op)
-    strategy = service.config.strategy
-    if not (strategy.leaderless or service.statuses()[server].leads):
+    if not voters or not (service.config.strategy.leaderless or service.statuses()[server].leads):
         return None
     f = READ if op.f in READ_OPERATIONS else WRITE
     waits = baseline_at_node(service, service.cluster.geography, server, f, server).agreement_us > 0
@@ -39,7 +37,7 @@ def replicas_in_reach(state: ClusterState, server: str, quorum: Quorum) -> list[
 
 def small_quorum(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[reasons.Reason]:
     """Yield a reason if the coordinator `node` reaches fewer than R or W of the key's replicas."""
-    if not service.inspector.reads_from_quorum or state.nodes[node].voters:
+    if not service.inspector.reads_from_quorum or service.config.strategy.by_majority:
         return
     quorum = find_quorum(service, state, op, node)
     if quorum is None or not service.is_connected(op.group, node):
@@ -52,11 +50,10 @@ def small_quorum(service: Service, state: ClusterState, op: Operation, node: str
         yield reasons.TooFewReplicas(node, len(in_reach), total, quorum.needed, quorum.name)
         return
     regions = service.cluster.geography.nodes
-    copies = Counter(regions[name] for name in quorum.nodes)
-    for region, count in copies.most_common():
-        is_lost = all(regions[name] != region for name in in_reach)
-        if is_lost and count > 1 and total - count < quorum.needed:
-            yield reasons.CopiesTogether(region, count, total, quorum.needed, quorum.name)
+    lost = [name for name in quorum.nodes if name not in in_reach]
+    region = regions[lost[0]]
+    if len(lost) > 1 and lost == [name for name in quorum.nodes if regions[name] == region]:
+        yield reasons.CopiesTogether(region, len(lost), total, quorum.needed, quorum.name)
 
 
 def slow_quorum(service: Service, state: ClusterState, op: Operation, server: str) -> Iterator[reasons.Reason]:

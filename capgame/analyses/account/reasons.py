@@ -47,7 +47,7 @@ class TooFewReplicas:
 
 @dataclass(frozen=True, slots=True)
 class CopiesTogether:
-    """A key had `count` of its `total` copies in one region. None of those was in reach, and the rest were too few."""
+    """A key had `count` of its `total` copies in one region. Only the others were in reach, and they were too few."""
 
     region: str
     count: int

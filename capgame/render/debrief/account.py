@@ -117,7 +117,10 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, remark: str, picture_row
     picture = _Block([""] * picture_rows, palette.text)
 
     chosen = [counts, *headings[:1]]  # even if they don't fit
-    by_priority = [hidden_cause, *details[:1], *headings[1:2], theorem, picture, *headings[2:], *details[1:]]
+    foremost = [hidden_cause, *details[:1]]
+    if items and items[0].item.blames_design:  # it says what to change
+        foremost.reverse()
+    by_priority = [*foremost, *headings[1:2], theorem, picture, *headings[2:], *details[1:]]
     # A detail requires its heading, and a heading requires the one above it.
     requires = dict(zip(details, headings, strict=True))
     requires.update(zip(headings[1:], headings, strict=False))

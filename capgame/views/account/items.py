@@ -99,13 +99,14 @@ def item_views(account: Account, level: Level, unit_prices: Mapping[str, Decimal
 def leading_items(items: Sequence[ItemView]) -> list[ItemView]:
     """Return the few items that a result shows: the first, then those that cost much or break a contract. No pools.
 
-    There are more than `MAX_LEADING_ITEMS` only if the rest would outweigh the first.
+    There are more than `MAX_LEADING_ITEMS` only if the first is of failed requests, and the rest would outweigh it.
     """
     named = [view for view in items if view.item.basis is not Basis.POOLED]
     notable = [view for view in named[1:] if are_notable([view])]
     leading = named[:1]
     for view in notable:
-        if len(leading) >= MAX_LEADING_ITEMS and not _outweigh_first(items, leading):
+        hides_most = not leading[0].is_wrong_answer and _outweigh_first(items, leading)
+        if len(leading) >= MAX_LEADING_ITEMS and not hides_most:
             break
         leading.append(view)
     return leading

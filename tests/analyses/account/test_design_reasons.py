@@ -29,6 +29,7 @@ THREE_COPIES = "is: quorum, n: 3, r: 2, w: 2, sloppy: off, timeout: 300ms"
         ("is: raft, leader: n3, reads: lease", "", "150ms", "The leader was in FAR, 160 ms from HOME."),
         ("is: raft, leader: n1", "{at: 1s, crash: near}", "150ms", "A majority needed FAR, 160 ms from HOME."),
         ("is: majority", "{at: 1s, crash: near}", "250ms", "A majority needed FAR, 160 ms from HOME."),
+        ("is: majority", "{at: 1s, slow: near, factor: 1000}", "250ms", "A majority needed FAR, 160 ms from HOME."),
         ("is: primary-backup, primary: n3", "", "150ms", "The primary was in FAR, 160 ms from HOME."),
         (
             "is: primary-backup, primary: n1, replication: sync",
@@ -91,6 +92,11 @@ def test_a_promotion_that_saves_little_is_not_advised():
 def test_a_brief_outage_or_a_late_promotion_is_no_missing_promotion(fault, moves):
     views = checked_views(row_of_towns("is: primary-backup, primary: n2", fault), *moves)
     assert not any(isinstance(view.item.failover, reasons.NoPromotion) for view in views)
+
+
+def test_requests_that_met_no_leader_do_not_hide_the_distant_one():
+    main, *_ = checked_views(find_level("rolling-blackouts"), strategy="raft", seed="S803", knobs={"place": "2-0-2-1"})
+    assert main.why.startswith("The leader was in BAY, 100 ms from CAPE. A majority needed GLEN, 60 ms from BAY.")
 
 
 def test_one_promotion_wins_a_lost_design():
