@@ -161,7 +161,8 @@ def _too_far(reason, requests):
     if not asked:
         yield f"no request went to {reason.node}"
     times = sorted(op.ended - op.at for op in asked if op.completion is OK)
-    if times and times[-1] < JITTER * reason.takes_us:
+    said_us = sum(leg.round_trip_us for leg in reason.legs) or reason.takes_us
+    if times and times[-1] < JITTER * said_us:
         yield f"they took at most {times[-1]} us"
     if reason.takes_us <= reason.deadline_us and not (times and 2 * reason.takes_us > times[0]):
         yield f"distance took less than half of {times}"

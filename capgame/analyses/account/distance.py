@@ -66,7 +66,8 @@ def explains(distance: TooFar, op: Operation) -> bool:
     if op.completion is not OK or op.ended is None:
         return distance.is_beyond_deadline
     took_us = op.ended - op.at
-    if took_us < MAIN_PART * distance.takes_us:  # it went another way
+    least_us = sum(leg.round_trip_us for leg in distance.legs) or distance.takes_us  # it may go there more than once
+    if took_us < MAIN_PART * least_us:  # it went another way
         return False
     return distance.is_beyond_deadline or (bool(distance.legs) and distance.takes_us >= MAIN_PART * took_us)
 

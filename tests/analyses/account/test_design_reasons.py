@@ -29,7 +29,7 @@ THREE_COPIES = "is: quorum, n: 3, r: 2, w: 2, sloppy: off, timeout: 300ms"
         ("is: raft, leader: n3, reads: lease", "", "150ms", "The leader was in FAR, 160 ms from HOME."),
         ("is: raft, leader: n1", "{at: 1s, crash: near}", "150ms", "A majority needed FAR, 160 ms from HOME."),
         ("is: majority", "{at: 1s, crash: near}", "250ms", "A majority needed FAR, 160 ms from HOME."),
-        ("is: majority", "{at: 1s, slow: near, factor: 1000}", "250ms", "A majority needed FAR, 160 ms from HOME."),
+        ("is: majority", "{at: 1s, slow: near, factor: 1000}", "150ms", "A majority needed FAR, 160 ms from HOME."),
         ("is: primary-backup, primary: n3", "", "150ms", "The primary was in FAR, 160 ms from HOME."),
         (
             "is: primary-backup, primary: n1, replication: sync",
