@@ -60,7 +60,7 @@ def cells(canvas, y):
 
 def test_each_outcome_has_its_shade_and_the_legend_names_only_those():
     outcomes = OutcomeTimes(served=each_second(0, 5), late=each_second(5, 7), wrong=each_second(7, 10))
-    row, _, legend = chart([TimelineRow("eu", outcomes=outcomes)], 3, mode=RenderMode.LINE).text().splitlines()
+    *_, row, _, legend = chart([TimelineRow("eu", outcomes=outcomes)], 4, mode=RenderMode.LINE).text().splitlines()
     assert row.startswith("EU   ▂▂▂▂▂▓▓╳╳╳·")
     assert legend.strip() == "▂ served  ▓ late  ╳ wrong"
 

@@ -63,13 +63,14 @@ def share_rows(height: int, unplaced: int, wanted: Sequence[int], *, wants_legen
     needs = [unplaced, *wanted]
     granted = [0] * len(needs)
     most_crowded = [0, *sorted(range(1, len(needs)), key=lambda index: -needs[index])]
+    may_have_legend = wants_legend and spare > 1  # the first fault would take a single row from it
     has_legend = False
     for lane in range(LANES_MAX):
         for index in most_crowded:
             if spare and needs[index] > lane:
                 granted[index] += 1
                 spare -= 1
-        if spare and wants_legend and not has_legend:
+        if spare and may_have_legend and not has_legend:
             has_legend = True
             spare -= 1
     lanes = granted[1:]

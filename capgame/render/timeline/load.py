@@ -62,9 +62,10 @@ def _place_label(label: str, stretches: Sequence[range], taken: Set[int]) -> tup
         if text_width(text) < len(stretch):
             return stretch.start, text
     number = label.removesuffix("/s")
-    for stretch in stretches:
-        if stretch.start - 1 in taken and text_width(number) <= len(stretch):
-            return stretch.start, number
+    for text in (f" {number}", number):
+        for stretch in stretches:
+            if stretch.start - 1 in taken and text_width(text) <= len(stretch):
+                return stretch.start, text
     return None
 
 

@@ -29,6 +29,7 @@ from capgame.views.timeline.view import TimelineView
 
 _MARGIN = 1
 _WIDTH_MIN = 24
+_LOW_ROWS_MIN = 4  # so that with one or two regions a fault has a lane of its own
 _LOW_ROWS_MAX = 6  # on a low screen; further regions are pooled
 _PLAYGROUND_ROWS_MIN = 3  # the steps of an experiment take the timeline's place
 _PLAN_ROWS_MIN = 3  # in fewer, the plan has no lane
@@ -52,10 +53,9 @@ def timeline_height(view: ShiftView, screen_height: int) -> int:
     if view.is_playground:  # its table of replicas needs the rows
         return max(least, _PLAYGROUND_ROWS_MIN)
     if screen_height >= TALL_ROWS:
-        return min(_roomy_height(regions), least + (screen_height - MIN_HEIGHT) // 2)
-    if regions > 2:
-        return least
-    return least + (1 if view.has_forecast else 2)
+        wanted = _roomy_height(regions) + 1  # for faults that overlap, or that belong to no one region
+        return min(wanted, least + (screen_height - MIN_HEIGHT) // 2)
+    return max(least, _LOW_ROWS_MIN)
 
 
 def shift_axis(view: ShiftView, width: int) -> TimeAxis:

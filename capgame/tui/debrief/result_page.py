@@ -13,7 +13,6 @@ from capgame.render.debrief.account import draw_account
 from capgame.render.debrief.rows import draw_rows
 from capgame.render.timeline.result import draw_shift_overview
 from capgame.tui.widgets.drawing import Drawing
-from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text
 from capgame.views.account.items import ItemView, leading_items
 from capgame.views.debrief.outcome import Outcome
@@ -34,9 +33,7 @@ class ResultPage:
         self._marked: list[ItemView] = []
 
     def compose(self) -> ComposeResult:
-        yield from (self._verdict, self._account, self._timeline)
-        yield Group(id="gap")
-        yield from (self._rows, self._next_step, self._remarks)
+        yield from (self._verdict, self._account, self._timeline, self._rows, self._next_step, self._remarks)
 
     def show(
         self,

@@ -80,6 +80,8 @@ def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda 
     started = [
         span._replace(claims=(fault_claim(active, session.now),)) for active, span in zip(known, spans, strict=True)
     ]
+    if session.now >= session.duration:  # the settling has yet to end them
+        started = [span._replace(never_ends=True) if span.ends is None else span for span in started]
     # A fallback would give away a fault that the player has not found.
     knows_every_fault = len(known) == len(session.nemesis.begun)
     with_fallbacks = knows_every_fault and (session.over or VisibilityFilter(session).shows_protocol)
