@@ -206,7 +206,7 @@ def test_the_finale_has_its_cuts_rates_and_seats_on_a_small_screen():
     text = draw_shift((80, 24), view, RenderState()).text()
     assert all(part in text for part in ("─0:28─", "─0:50─", "⌂ 14/s", "12–14"))
     assert "0:42" not in text
-    chips = "675 seats left", "695 seats left", "n3 refusing"
+    chips = "675 seats left", "695 seats left", "turned away"
     assert all(chip in " ".join(text.split()) for chip in chips)
 
 

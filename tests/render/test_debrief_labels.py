@@ -8,7 +8,8 @@ from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import RenderState
-from capgame.render.timeline.result import draw_shift_overview
+from capgame.render.timeline.result import draw_lanes, draw_shift_overview
+from capgame.views.debrief.lanes import Lane, LaneMark
 from capgame.views.shift.view import FaultSpan, MoveMark
 from capgame.views.timeline.builder import build_timeline, place_span
 from tests.render.report_views import lost_by_uptime, won
@@ -70,3 +71,13 @@ def test_a_region_has_its_counts_its_answer_time_and_its_items_letter() -> None:
     assert lines["US"].rstrip().endswith("all served")
     assert lines["EU"].split()[-4:] == [f"{lost_by_uptime().uptime.spent:,}", "failed", "86", "ms"]
     assert "A" in lines["EU"]
+
+
+def test_a_plays_move_stands_under_the_fault_of_the_same_time() -> None:
+    report = view_of(won())
+    (cut,) = report.timeline.rows[1].faults
+    canvas = LOOK.canvas(80, 5)
+    lanes = [Lane("you", (), is_own=True), Lane("best", (LaneMark(cut.begins.low, "route eu n1"),))]
+    assert draw_lanes(canvas, report, lanes) == 5
+    _, eu, _, _, best = words(canvas).splitlines()
+    assert eu.index("╲") == best.index("▲route eu n1")

@@ -56,7 +56,7 @@ class DetailsPage:
         if self._lesson_first:
             yield self._lesson
         yield from (self._sections, self._items_title, self._items)
-        yield Text(heading(tr("screens.the-shift"), tr("screens.served-each-second")), classes="section")
+        yield Text(heading(tr("screens.the-shift")), classes="section")
         yield self._overview
         if not self._lesson_first:
             yield self._lesson

@@ -172,7 +172,7 @@ class RealDebriefScreen(WidgetScreen):
             yield Table(comparison_table(self._columns), figures=range(1, len(self._columns) + 1)).add_class("section")
         for column in self._columns:
             if column.report is not None:
-                yield Text(heading(column.name, tr("screens.served-each-second")), classes="section")
+                yield Text(heading(column.name), classes="section")
                 yield Drawing(overview(column.report), classes="overview")
 
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
