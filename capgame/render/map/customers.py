@@ -193,15 +193,21 @@ def _draw_compact_group(
     free = _draw_group_row(canvas, view, layout, group)
     beside = _count_spans(canvas, group, free.width, simple=view.is_simple)
     if rect.height > 1:
-        room = min(rect.width - _MIN_BAR_WIDTH, max(_ONE_COUNT_WIDTH, rect.width * 3 // 5))
-        before_bar = _count_spans(canvas, group, room, simple=view.is_simple)
-        has_failures = group.late + group.not_answered + group.wrong > group.old
         x = rect.x
-        if has_failures and not is_bar_taken and len(before_bar) > len(beside):
+        before_bar = [] if is_bar_taken else _failure_counts(canvas, view, group, rect.width)
+        if len(before_bar) > len(beside):
             x = canvas.put_spans(x, rect.y + 1, *before_bar) + 1
             beside = []
         draw_outcome_bar(canvas, x, rect.y + 1, rect.right - x, outcome_counts(group))
     canvas.put_right(free.right - 1, rect.y, *beside)
+
+
+def _failure_counts(canvas: Canvas, view: ShiftView, group: GroupView, row_width: int) -> list[Span]:
+    """Return the counts that fit into a row beside a bar; none if no request failed."""
+    if group.late + group.not_answered + group.wrong == group.old:
+        return []
+    room = min(row_width - _MIN_BAR_WIDTH, max(_ONE_COUNT_WIDTH, row_width * 3 // 5))
+    return _count_spans(canvas, group, room, simple=view.is_simple)
 
 
 def _draw_group_row(canvas: Canvas, view: ShiftView, layout: MapLayout, group: GroupView) -> Rect:
