@@ -39,6 +39,7 @@ def test_every_chip_is_inside_its_region_and_nothing_overlaps(counts, options, w
         assert chip.width >= len("♙n1")
         assert chip.y > 0, "the first row has the titles"
         assert cells(chip) <= cells(layout.regions[layout.region_of[node]])
+    assert layout.links.height or len(counts) == 1
     parts = [*layout.chips.values(), *layout.customers.values(), layout.links, *filter(None, [layout.path])]
     assert sum(rect.width * rect.height for rect in parts) == len(set().union(*map(cells, parts)))
     assert all(rect.right <= width and rect.bottom <= height for rect in parts)

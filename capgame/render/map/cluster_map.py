@@ -106,11 +106,11 @@ class CachedMap:
             draw_region_box(canvas, layout, region.name, canvas.palette.area)
             if not region.nodes:
                 draw_no_machines(canvas, layout, region.name)
-        draw_region_links(canvas, layout, self._region_links)
         draw_links(canvas, view, state, layout, self._links)
         if state.is_editable:
             draw_cut_targets(canvas, view, layout, self._region_links, self._links)
         draw_walls(canvas, view, state, layout)
+        draw_region_links(canvas, layout, self._region_links)
         # Titles go on top of the wall around a node. If a client group has the region's name, the target key is its.
         groups = {group.name for group in view.groups}
         targets = {name: target for name, target in state.targets.items() if name not in groups}

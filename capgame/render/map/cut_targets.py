@@ -39,7 +39,7 @@ def draw_border_labels(canvas: Canvas, layout: MapLayout) -> None:
     """Invite a click at the foot of each border that has no wall, unless that would cover something."""
     label = tr("playground.border-label")
     for gutter, target in _borders(layout):
-        x, y = gutter.x + gutter.width // 2, gutter.bottom - 1
+        x, y = gutter.x + gutter.width // 2, min(gutter.bottom, layout.links.y) - 1
         columns = range(x - text_width(label) // 2, x + (text_width(label) + 1) // 2)
         is_free = not any(canvas.char(column, y).isalnum() for column in columns)
         if is_free and canvas.click_target_at(x, y) == target:

@@ -10,6 +10,8 @@ Rules:
 1. Regions stand in one row, in the level's order, with a gutter between neighbours in which walls are drawn.
 2. A region's width follows the number of its machines, and never the height, so it has one place on every screen.
 3. A map with few rows first loses the longer links, then the path, and then the customers' bars, but never a machine.
+4. Up to three machines in one or two regions keep their large cards. The path gives way to those, and the link between
+   the regions moves into their gutter.
 
 A layout depends only on its size and its `MapShape`, and is cached.
 """
@@ -42,6 +44,7 @@ _MAX_LOW_CHIP_HEIGHT, _MAX_CHIP_HEIGHT = 5, 14
 _ROOMY_CHIP_WIDTH, _ROOMY_CHIP_HEIGHT = 19, 5  # with smaller chips, the titles and the customers become compact
 _CARD_WIDTH, _CARD_HEIGHT = 19, 4  # holds a replica's value, its picture and their counts
 _COMFORTABLE_ROWS = 3  # the chips get this many more than they need, before the third row of links does
+_GUTTER_LINK_WIDTH = len("┤100 ms├")
 FEW_MACHINES = 3
 
 
@@ -76,7 +79,7 @@ class MapLayout:
     chip_areas: dict[str, Rect]  # by region: the rows between its title and its customers
     customers: dict[str, Rect]  # by region: the client group's text and bar
     region_of: dict[str, str]  # by node
-    links: Rect  # the rows of the links between regions; none on a map of one region
+    links: Rect  # where the links between regions go: rows under them, or the foot of the only gutter
     path: Rect | None  # the rows of a request's path
 
     @property
@@ -89,6 +92,10 @@ class MapLayout:
         """The space between each region and the next. A wall stands in its middle column."""
         pairs = pairwise(self.regions.values())
         return [Rect(left.right, 0, right.x - left.right, left.height) for left, right in pairs]
+
+    @property
+    def has_link_in_gutter(self) -> bool:
+        return self.links.width < self.width
 
     def index(self, region: str) -> int:
         return list(self.regions).index(region)
@@ -115,9 +122,9 @@ class _Rows(NamedTuple):
 def compute_layout(width: int, height: int, shape: MapShape, sized_for: tuple[int, ...] = ()) -> MapLayout:
     """Return the layout. `sized_for` gives the regions the widths that they would have with so many machines."""
     spans = region_spans(width, sized_for or [len(nodes) for _, nodes in shape.regions])
-    layout = _lay_out(width, height, shape, spans)
-    if shape.path is PathRows.IF_SPARE and _path_costs_cards(layout):
-        return _lay_out(width, height, shape._replace(path=PathRows.NONE), spans)
+    layout = _lay_out(width, shape, spans, _share_rows(height, shape, spans))
+    if shape.path is not PathRows.WANTED and not shape.is_design and _lacks_cards(layout):
+        return _lay_out(width, shape, spans, _Rows(body=height, links=0, path=0))
     return layout
 
 
@@ -191,18 +198,18 @@ def _path_rows(shape: MapShape, rows: int) -> int:
     return _TALL_PATH_ROWS if rows - _TALL_PATH_ROWS >= _TALL_BODY_ROWS else _PATH_ROWS
 
 
-def _path_costs_cards(layout: MapLayout) -> bool:
-    """Return whether a small cluster's chips are too small to show its data, which matters more there."""
+def _lacks_cards(layout: MapLayout) -> bool:
+    """Return whether a small cluster's chips are too small to show its data, which matters most there."""
     is_small = len(layout.regions) <= 2 and len(layout.chips) <= FEW_MACHINES
-    return is_small and not _has_chips_of(layout, _CARD_WIDTH, _CARD_HEIGHT)
+    has_room_for_link = all(gutter.width >= _GUTTER_LINK_WIDTH for gutter in layout.gutters)
+    return is_small and has_room_for_link and not _has_chips_of(layout, _CARD_WIDTH, _CARD_HEIGHT)
 
 
 def _has_chips_of(layout: MapLayout, width: int, height: int) -> bool:
     return all(chip.width >= width and chip.height >= height for chip in layout.chips.values())
 
 
-def _lay_out(width: int, height: int, shape: MapShape, spans: Sequence[range]) -> MapLayout:
-    rows = _share_rows(height, shape, spans)
+def _lay_out(width: int, shape: MapShape, spans: Sequence[range], rows: _Rows) -> MapLayout:
     if shape.has_customers and rows.body >= _TALL_BODY_ROWS and not shape.is_design:
         roomy = _fill_regions(width, shape, spans, rows, compact=False)
         if _has_chips_of(roomy, _ROOMY_CHIP_WIDTH, _ROOMY_CHIP_HEIGHT):
@@ -224,6 +231,9 @@ def _fill_regions(width: int, shape: MapShape, spans: Sequence[range], rows: _Ro
             bottom = customers[name].y if compact else customers[name].y - 1
         area = Rect(rect.x, top, rect.width, max(1, bottom - top))
         areas[name] = ChipArea(area, nodes, _is_on_left(index, len(spans)))
+    links = Rect(0, rows.body, width, rows.links)
+    if len(spans) == 2 and not rows.links:
+        links = Rect(spans[0].stop, rows.body - 1, spans[1].start - spans[0].stop, 1)
     return MapLayout(
         width=width,
         height=sum(rows),
@@ -233,7 +243,7 @@ def _fill_regions(width: int, shape: MapShape, spans: Sequence[range], rows: _Ro
         chip_areas={name: area.rect for name, area in areas.items()},
         customers=customers,
         region_of={node: name for name, nodes in shape.regions for node in nodes},
-        links=Rect(0, rows.body, width, rows.links),
+        links=links,
         path=Rect(0, rows.body + rows.links, width, rows.path) if rows.path else None,
     )
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from capgame.i18n import tr
-from capgame.render.canvas import Canvas, Rect, Span
+from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.map.layout import MapLayout
 from capgame.render.text import clip, text_width
 from capgame.views.shift.view import MonitorSiteView, ShiftView
@@ -17,16 +17,24 @@ _OUTSIDE_SITE_WIDTH = 15  # `◎ cloud ✕ n1 n2`
 
 
 def draw_monitor_sites(canvas: Canvas, view: ShiftView, layout: MapLayout, titles: Sequence[Rect]) -> None:
-    """Draw a site in a region at the end of that region's title row, and any other, such as `cloud`, under the map."""
-    right = canvas.width - 2
+    """Draw a site in a region at the end of that region's title row.
+
+    Any other, such as `cloud`, goes beside the links under the regions or, if there are none, at the top of the map.
+    """
+    outside: list[Span] = []
     for site in view.seats:
         if site.region in layout.regions:
             rect, title = layout.regions[site.region], titles[layout.index(site.region)]
             spans = _site_spans(canvas, site, view, max(3, rect.right - 2 - title.right), named=False)
             canvas.put_right(rect.right - 3, title.y, *spans, bg=canvas.palette.area)
         else:
-            spans = _site_spans(canvas, site, view, _OUTSIDE_SITE_WIDTH, named=True)
-            right = canvas.put_right(right, layout.links.bottom - 1, *spans, bg=canvas.palette.background) - 2
+            outside += [*_site_spans(canvas, site, view, _OUTSIDE_SITE_WIDTH, named=True), Span(" ")]
+    width = spans_width(outside)
+    if layout.links.height and not layout.has_link_in_gutter:
+        x, y = canvas.width - width, layout.links.bottom - 1
+    else:
+        x, y = (canvas.width - width + 1) // 2, 0
+    canvas.put_spans(x, y, *outside, bg=canvas.palette.background)
 
 
 def _site_spans(canvas: Canvas, site: MonitorSiteView, view: ShiftView, max_width: int, *, named: bool) -> list[Span]:

@@ -43,6 +43,8 @@ def place_links(layout: MapLayout, links: tuple[RegionLink, ...]) -> dict[tuple[
 
 def bracket_in_row(layout: MapLayout, link: RegionLink, row: int) -> Bracket:
     """Return a link's bracket in one of the rows. A longer link ends nearer to the middles of its regions."""
+    if layout.has_link_in_gutter:
+        return Bracket(link, layout.links.x, layout.links.right - 1, layout.links.y)
     rects = list(layout.regions.values())
     first, second = (rects[end] for end in link.ends)
     most_inset = max(1, min(first.width, second.width) // 2 - _MIN_OVERHANG)
@@ -54,6 +56,7 @@ def bracket_in_row(layout: MapLayout, link: RegionLink, row: int) -> Bracket:
 
 def draw_region_links(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink, ...]) -> None:
     """Draw the brackets, the longest first. `draw_link_labels` labels them later, over the messages."""
+    left_end, right_end = "├┤" if layout.has_link_in_gutter else "└┘"
     for bracket in reversed(place_links(layout, links).values()):
         link = bracket.link
         colour = _line_colour(canvas, link)
@@ -61,7 +64,7 @@ def draw_region_links(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink
             canvas.put(bracket.left, y, "│", colour)
             canvas.put(bracket.right, y, "│", colour)
         line = ("╌" if link.is_faulty else "─") * (bracket.right - bracket.left - 1)
-        canvas.put(bracket.left, bracket.y, f"└{line}┘", colour, meta=_fault_target(link))
+        canvas.put(bracket.left, bracket.y, left_end + line + right_end, colour, meta=_fault_target(link))
 
 
 def draw_link_labels(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink, ...]) -> list[Rect]:
@@ -88,7 +91,7 @@ def link_label(link: RegionLink, max_width: int) -> str:
         word, sign = f"▸▸{word}", f"▸{sign}"
     elif link.one_way_to == link.ends[0]:
         word, sign = f"{word}◂◂", f"{sign}◂"
-    return first_that_fits(max_width, f" {time} {word} ", f" {word} ", word, sign)
+    return first_that_fits(max_width, f" {time} {word} ", f" {time} {sign} ", f" {word} ", word, sign)
 
 
 def listed_link_label(layout: MapLayout, link: RegionLink) -> str:
