@@ -38,10 +38,12 @@ _GUTTERS_SHARE, _MAX_GUTTER_WIDTH = 0.15, 22
 _EMPTY_WEIGHT, _LEAST_WEIGHT = 2, 3  # of a region's width; one or two machines stand in one column
 _EMPTY_WIDTH = len(" ⌂ 15/s 100ms ")  # the least for a region without machines
 _CUSTOMER_ROWS, _TALL_CUSTOMER_ROWS = 2, 3
-_PATH_ROWS, _TALL_PATH_ROWS = 2, 4
+_PATH_ROWS, _TALL_PATH_ROWS = 2, 3
+_LEAST_BESIDE_TALL_PATH = 12
 _TALL_BODY_ROWS = 16  # regions of this height have room for margins
 _MAX_LOW_CHIP_HEIGHT, _MAX_CHIP_HEIGHT = 5, 14
 _ROOMY_CHIP_WIDTH, _ROOMY_CHIP_HEIGHT = 19, 5  # with smaller chips, the titles and the customers become compact
+_LARGE_CHIP_HEIGHT = 8
 _CARD_WIDTH, _CARD_HEIGHT = 19, 4  # holds a replica's value, its picture and their counts
 _COMFORTABLE_ROWS = 3  # the chips get this many more than they need, before the third row of links does
 _GUTTER_LINK_WIDTH = len("┤100 ms├")
@@ -195,7 +197,8 @@ def _path_rows(shape: MapShape, rows: int) -> int:
     if not shape.has_customers:
         has_room = shape.path is PathRows.WANTED or rows - _PATH_ROWS >= _TALL_BODY_ROWS
         return _PATH_ROWS if has_room else 0
-    return _TALL_PATH_ROWS if rows - _TALL_PATH_ROWS >= _TALL_BODY_ROWS else _PATH_ROWS
+    has_many_machines = sum(len(nodes) for _, nodes in shape.regions) > FEW_MACHINES
+    return _TALL_PATH_ROWS if has_many_machines and rows - _TALL_PATH_ROWS >= _LEAST_BESIDE_TALL_PATH else _PATH_ROWS
 
 
 def _lacks_cards(layout: MapLayout) -> bool:
@@ -210,11 +213,14 @@ def _has_chips_of(layout: MapLayout, width: int, height: int) -> bool:
 
 
 def _lay_out(width: int, shape: MapShape, spans: Sequence[range], rows: _Rows) -> MapLayout:
-    if shape.has_customers and rows.body >= _TALL_BODY_ROWS and not shape.is_design:
-        roomy = _fill_regions(width, shape, spans, rows, compact=False)
-        if _has_chips_of(roomy, _ROOMY_CHIP_WIDTH, _ROOMY_CHIP_HEIGHT):
-            return roomy
-    return _fill_regions(width, shape, spans, rows, compact=True)
+    """Give the titles and the customers more rows, unless that would noticeably shrink the chips."""
+    compact = _fill_regions(width, shape, spans, rows, compact=True)
+    if shape.is_design or not shape.has_customers or rows.body < _TALL_BODY_ROWS:
+        return compact
+    roomy = _fill_regions(width, shape, spans, rows, compact=False)
+    compact_height = max((chip.height for chip in compact.chips.values()), default=0)
+    least_height = max(_ROOMY_CHIP_HEIGHT, min(compact_height - 1, _LARGE_CHIP_HEIGHT))
+    return roomy if _has_chips_of(roomy, _ROOMY_CHIP_WIDTH, least_height) else compact
 
 
 def _fill_regions(width: int, shape: MapShape, spans: Sequence[range], rows: _Rows, *, compact: bool) -> MapLayout:
