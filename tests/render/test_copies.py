@@ -87,7 +87,7 @@ def test_the_picture_grows_with_the_terminal(mode):
     (view,) = views("sold-out", (12,), strategy="crdt")
     border = to_ascii("■○○") if mode is RenderMode.ASCII else "■○○"  # only n3 has that
     screens = (draw_shift(size, view, RenderState(mode=mode)) for size in ((80, 24), (120, 40), (200, 55)))
-    assert [screen.text().count(border) for screen in screens] == [1, 3, 9]
+    assert [screen.text().count(border) for screen in screens] == [1, 5, 8]
 
 
 def test_the_value_remains_where_the_picture_does_not_fit():

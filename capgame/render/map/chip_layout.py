@@ -17,7 +17,7 @@ from typing import NamedTuple
 from capgame.render.canvas import Rect
 
 FRAMED_CHIP_HEIGHT = 9  # a lower chip has no rows to spare for edges
-_STATUS_WIDTH = len(" ♙ n1 down ")  # the least in which a chip says more than its name
+_STATUS_WIDTH = 11  # holds `♙ n1 down`: the least in which a chip says more than its name
 _NAME_WIDTH = len("♙n1")
 _NAME_CARD_WIDTH, _NAME_CARD_HEIGHT = 10, 3  # the most for a chip that has only a name
 _MIN_PICTURE_WIDTH = 12

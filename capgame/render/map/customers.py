@@ -22,7 +22,7 @@ from capgame.views.shift.view import GroupView, ShiftView
 OutcomeCounts = tuple[int, int, int, int, int, int]
 
 _OUTCOME_TERMS = ("ok", "late", "refused", "unanswered", "old", "wrong")
-_ONE_COUNT_WIDTH = len("100 unanswered")
+_ONE_COUNT_WIDTH = 14  # holds `100 unanswered`
 _MIN_BAR_WIDTH = 2  # with the gap before it
 
 
