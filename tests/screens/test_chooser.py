@@ -213,7 +213,7 @@ async def test_how_it_works_explains_the_strategy_before_it_cites_papers(tmp_pat
 async def test_the_forecast_spells_out_a_cut_between_replicas_on_the_smallest_screen(tmp_path, level):
     async with briefed(tmp_path, find_level(level), size=(80, 24)) as player:
         assert "only a machine is cut off, all customers can still reach it" in player.text
-        assert player.text.count(tr("forecast.replicas")) >= 2  # in the legend, and on the timeline
+        assert "╲n1 cut" in player.text
         assert player.app.screen.body.max_scroll_y == 0
 
 
