@@ -46,9 +46,9 @@ def test_unserved_request_diagram_ends_with_recovery(run: HeadlessRun) -> None:
     story = diagram_of(run, item)
     assert [step.sentence for step in story.steps] == [
         tr("faults.crash-past", target="n1", count=1) + ".",
-        quote("case.record-write-asks"),
+        quote("case.record-read-asks"),
         quote("case.unanswered"),
-        quote("story.served-again", node="n2"),
+        quote("story.served-again", node="n1"),
     ]
 
 

@@ -21,7 +21,7 @@ from capgame.views.debrief.meters import FinalMeter, final_meters
 from capgame.views.debrief.notes import describe_first_case, names_sessions, result_items
 
 PAGE_WIDTH = 80
-MAX_ITEMS = 3
+USUAL_ITEMS = 3
 BAR_CELLS = 16  # up to the limit
 SPILL_CELLS = 3  # beyond it
 
@@ -43,7 +43,7 @@ def title_lines(run: ScoredRun) -> list[str]:
     return [*wrap_document(name, PAGE_WIDTH, 1), outcome]
 
 
-def result_lines(run: ScoredRun, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
+def result_lines(run: ScoredRun, account: Account, max_items: int | None = None) -> list[str]:
     """Return what follows a line with the outcome: what broke, the meters and the largest items."""
     lines = [*_product_lines(run.result), *wrap_text(describe_broken_limits(run))]
     lines += ["", *meter_lines(run)]
@@ -76,10 +76,11 @@ def meter_lines(run: ScoredRun) -> list[str]:
 
 
 @in_level_words
-def item_lines(run: ScoredRun, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
+def item_lines(run: ScoredRun, account: Account, max_items: int | None = None) -> list[str]:
     """Return the largest items. As in the details, a case is given unless the level has a simple screen."""
     views = result_items(run, account)
-    max_items = max(max_items, len(leading_items(views)))
+    if max_items is None:
+        max_items = max(USUAL_ITEMS, len(leading_items(views)))
     first_wrong = next((view for view in views if view.is_wrong_answer), None)
     lines = []
     for view in views[:max_items]:

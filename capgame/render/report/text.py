@@ -19,7 +19,6 @@ from capgame.render.report.answer_times import answer_times
 from capgame.render.report.design import describe_cluster
 from capgame.render.report.faults import list_faults
 from capgame.render.report.result_text import (
-    MAX_ITEMS,
     PAGE_WIDTH,
     join_paragraphs,
     result_lines,
@@ -51,7 +50,7 @@ def report_without_command(run: HeadlessRun, summary: DebriefSummary | None = No
 
 def debrief_text(run: ScoredRun, summary: DebriefSummary, fewest: str = "", *, all_items: bool = False) -> str:
     """Return the report without the rerun command. `fewest` is the line on the minimum number of wrong answers."""
-    max_items = len(summary.account.items) if all_items else MAX_ITEMS
+    max_items = len(summary.account.items) if all_items else None
     return join_paragraphs(
         [*title_lines(run), *result_lines(run, summary.account, max_items)],
         _design_lines(run),
