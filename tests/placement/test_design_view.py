@@ -1,12 +1,14 @@
 """The facts on the map on which the player places the machines, and how the map fits."""
 
 import re
+from itertools import combinations
 
 import pytest
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.runs import ScoredRun
+from capgame.levels.catalogue import find_level
 from capgame.levels.layouts import night_before_placement
 from capgame.render.briefing.design_map import DesignCursor, draw_design_map
 from capgame.render.canvas import Canvas
@@ -86,6 +88,17 @@ def test_every_placement_shows_all_its_machines_and_round_trips(name, size):
         assert all(node in text for node in level.cluster.nodes), text
         routes = re.findall(r"→ [^→▌]*?\d+ ms|/s \d+ ?ms", text)
         assert text.count("⌂") == len(routes) == len(level.cluster.topology.groups), text
+
+
+@pytest.mark.parametrize("name", ["storm-warning", "aftershocks"])
+def test_the_lowest_map_has_all_three_distances_of_a_triangle(name):
+    level = find_level(name)
+    regions = briefing_view(level).regions
+    times = sorted(level.cluster.rtt_us[pair] // 1000 for pair in combinations(level.placement.regions, 2))
+    for placement in level.placement.placements():
+        canvas = Canvas(80, 6, DARK_PALETTE)
+        draw_design_map(canvas, design_view(level, placement, None, regions, None), DesignCursor("", True, "", ""))
+        assert sorted(map(int, re.findall(r"(\d+) ms", canvas.text().splitlines()[-1]))) == times, canvas.text()
 
 
 def test_a_draft_keeps_its_total_and_the_limits():

@@ -5,7 +5,7 @@ Rules:
    Four towns along one road therefore need one row.
 2. Short links go first, each into the highest row in which it overlaps no other.
 3. If the rows run out, the cut links that walls already show are left out, and then the longest links. Those are
-   listed in the last row instead, if there are two or more.
+   listed instead: in the last row or, if there is only one, between its links.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from capgame.views.region_links import RegionLink
 
 class LinkRows(NamedTuple):
     rows: tuple[tuple[RegionLink, ...], ...]
-    listed: tuple[RegionLink, ...]  # for the row below those
+    listed: tuple[RegionLink, ...]
 
 
 def rows_needed(links: tuple[RegionLink, ...]) -> int:
@@ -31,12 +31,14 @@ def arrange_links(links: tuple[RegionLink, ...], row_count: int) -> LinkRows:
     """Return as many of the links as fit into so many rows, the most telling first."""
     walled = {link.ends for link in links if _is_behind_wall(link, links)}
     by_priority = sorted(_distinct_links(links), key=lambda link: (link.ends in walled, not link.is_faulty, link.span))
+    calm = [RegionLink(link.ends, link.round_trip_us) for link in links]
+    own_distances = {link.ends for link in _distinct_links(calm)}
+    unwalled = (link for link in by_priority if link.ends not in walled)
+    needed = [link for link in unwalled if link.is_faulty or link.ends in own_distances]
     drawn = _take_while_rows_last(by_priority, row_count)
-    is_complete = all(link in drawn or link.ends in walled for link in by_priority)
-    if is_complete or row_count < 2:
-        return LinkRows(_pack(drawn), ())
-    drawn = _take_while_rows_last(by_priority, row_count - 1)
-    return LinkRows(_pack(drawn), tuple(link for link in by_priority if link not in drawn and link.ends not in walled))
+    if row_count > 1 and not set(needed).issubset(drawn):
+        drawn = _take_while_rows_last(by_priority, row_count - 1)
+    return LinkRows(_pack(drawn), tuple(link for link in needed if link not in drawn))
 
 
 def _distinct_links(links: Sequence[RegionLink]) -> list[RegionLink]:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -19,6 +19,7 @@ from capgame.values.units import format_bare_ms, format_ms
 from capgame.views.region_links import RegionLink
 
 _MIN_OVERHANG = 4  # columns of a bracket under each of its regions, which leave room for its label
+_SHORT_OVERHANG = 2
 
 
 class Bracket(NamedTuple):
@@ -37,8 +38,20 @@ class Bracket(NamedTuple):
 @lru_cache(128)
 def place_links(layout: MapLayout, links: tuple[RegionLink, ...]) -> dict[tuple[int, int], Bracket]:
     """Return the bracket of each link that has a row, by its ends."""
-    rows = arrange_links(links, layout.links.height).rows
-    return {link.ends: bracket_in_row(layout, link, index) for index, row in enumerate(rows) for link in row}
+    rows, listed = arrange_links(links, layout.links.height)
+    brackets = [bracket_in_row(layout, link, index) for index, row in enumerate(rows) for link in row]
+    if listed and len(rows) == layout.links.height:
+        brackets = [_shortened(layout, bracket) for bracket in brackets]
+    return {bracket.link.ends: bracket for bracket in brackets}
+
+
+def _shortened(layout: MapLayout, bracket: Bracket) -> Bracket:
+    """Return a bracket that only just reaches under its regions, which leaves room for a list in its row."""
+    rects = list(layout.regions.values())
+    first, second = (rects[end] for end in bracket.link.ends)
+    left = max(bracket.left, first.right - _SHORT_OVERHANG)
+    right = min(bracket.right, second.x + _SHORT_OVERHANG - 1)
+    return bracket._replace(left=left, right=right)
 
 
 def bracket_in_row(layout: MapLayout, link: RegionLink, row: int) -> Bracket:
@@ -70,13 +83,15 @@ def draw_region_links(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink
 def draw_link_labels(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink, ...]) -> list[Rect]:
     """Label the brackets, and list the links that have none. Return the rectangles of those texts."""
     rects = []
-    for bracket in place_links(layout, links).values():
+    brackets = place_links(layout, links).values()
+    for bracket in brackets:
         label = link_label(bracket.link, bracket.rect.width - 2)
         x = bracket.left + (bracket.rect.width - text_width(label)) // 2
-        canvas.put(x, bracket.y, label, _label_colour(canvas, bracket.link), bold=bracket.link.is_faulty)
+        colour = _label_colour(canvas, bracket.link)
+        canvas.put(x, bracket.y, label, colour, canvas.background, bold=bracket.link.is_faulty)
         rects.append(Rect(x, bracket.y, text_width(label), 1))
     if listed := arrange_links(links, layout.links.height).listed:
-        rects.append(_draw_listed_links(canvas, layout, listed))
+        rects += _draw_listed_links(canvas, layout, listed, brackets)
     return rects
 
 
@@ -84,7 +99,7 @@ def link_label(link: RegionLink, max_width: int) -> str:
     """Return a link's round trip, and its fault if it has one, in as much detail as fits."""
     time = format_ms(link.round_trip_us)
     if not link.is_faulty:
-        return first_that_fits(max_width, f" {time} ", time.replace(" ", ""), format_bare_ms(link.round_trip_us))
+        return first_that_fits(max_width, f" {time} ", time, time.replace(" ", ""), format_bare_ms(link.round_trip_us))
     word = tr("placement.link-cut" if link.is_cut else "placement.link-degraded")
     sign = "╳" if link.is_cut else "≈"
     if link.one_way_to == link.ends[1]:
@@ -94,26 +109,36 @@ def link_label(link: RegionLink, max_width: int) -> str:
     return first_that_fits(max_width, f" {time} {word} ", f" {time} {sign} ", f" {word} ", word, sign)
 
 
-def listed_link_label(layout: MapLayout, link: RegionLink) -> str:
-    """Return `BAY–CAPE 100 ms`, for a link without a bracket."""
-    names = list(layout.regions)
-    label = link_label(link, layout.width).strip()
-    return f"{names[link.ends[0]].upper()}–{names[link.ends[1]].upper()} {label}"
-
-
-def _draw_listed_links(canvas: Canvas, layout: MapLayout, links: Sequence[RegionLink]) -> Rect:
-    """List as many of the links as fit, in the middle of the last row, with an ellipsis if there are more."""
-    spans: list[Span] = []
+def _draw_listed_links(
+    canvas: Canvas, layout: MapLayout, links: Sequence[RegionLink], brackets: Iterable[Bracket]
+) -> list[Rect]:
+    """List as many links as fit where the last row is free, as `BAY–CAPE 100 ms`. An ellipsis stands for the others."""
+    names = [name.upper() for name in layout.regions]
+    waiting = []
     for link in links:
-        text = f" {listed_link_label(layout, link)} "
-        span = Span(text, _label_colour(canvas, link), link.is_faulty, meta=_fault_target(link))
-        if spans_width([*spans, span]) >= layout.width:
+        text = f" {names[link.ends[0]]}–{names[link.ends[1]]} {link_label(link, layout.width).strip()} "
+        waiting.append(Span(text, _label_colour(canvas, link), link.is_faulty, meta=_fault_target(link)))
+    rects = []
+    gaps = _free_stretches(layout, brackets)
+    for gap in gaps:
+        spans: list[Span] = []
+        while waiting and spans_width([*spans, waiting[0]]) <= gap.width:
+            spans.append(waiting.pop(0))
+        if waiting and gap is gaps[-1]:
             spans.append(Span("…", canvas.palette.muted))
-            break
-        spans.append(span)
-    rect = Rect((layout.width - spans_width(spans)) // 2, layout.links.bottom - 1, spans_width(spans), 1)
-    canvas.put_spans(rect.x, rect.y, *spans)
-    return rect
+        width = spans_width(spans)
+        rects.append(gap._replace(x=gap.x + max(0, gap.width - width) // 2, width=width))
+        canvas.put_spans(rects[-1].x, gap.y, *spans)
+    return rects
+
+
+def _free_stretches(layout: MapLayout, brackets: Iterable[Bracket]) -> list[Rect]:
+    """Return the parts of the links' last row that no bracket takes."""
+    y = layout.links.bottom - 1
+    taken = sorted(bracket.rect for bracket in brackets if bracket.y == y)
+    lefts = [0, *(rect.right for rect in taken)]
+    rights = [*(rect.x for rect in taken), layout.width - 1]
+    return [Rect(left, y, right - left, 1) for left, right in zip(lefts, rights, strict=True)]
 
 
 def _line_colour(canvas: Canvas, link: RegionLink) -> str:
