@@ -32,7 +32,7 @@ NEUTRAL_ROLES: dict[str, tuple[str, ...]] = {
 }  # fmt: skip
 # Roles that are seen side by side, so that no two of a group may be the same.
 TINTED_ROLE_GROUPS = (
-    ("ok", "unanswered", "wrong", "fault", "you", "ok_fill", "unanswered_ink", "wrong_ink"),
+    ("ok", "unanswered", "wrong", "fault", "you", "ok_fill", "late_fill", "unanswered_ink", "wrong_ink"),
     ("chip_leads", "chip_loses", "chip_campaigns"),
     ("unanswered_band", "wrong_band", "fault_band", "you_band"),
     ("wall_band",),
