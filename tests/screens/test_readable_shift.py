@@ -1,5 +1,6 @@
 """What a player needs for a decision stays readable at 80x24, and both campaigns introduce and word things alike."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -64,7 +65,7 @@ async def test_a_warning_does_not_cover_the_failed_primary(tmp_path):
 
 def test_a_failing_chain_still_shows_its_order():
     text = draw_shift(SMALL, view_at("go-on-without-me", "chain", 7), RenderState()).text()
-    assert all(f"{position}, " in text for position in ("head", "2nd", "tail"))
+    assert all(re.search(chip, text) for chip in ("n1 +head", "n2 +2nd", "n3 +tail"))
     assert "▾" in text
 
 

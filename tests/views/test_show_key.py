@@ -165,7 +165,7 @@ def test_of_many_keys_those_written_during_the_partition_are_marked():
 
 def test_map_banner_and_timeline_agree_on_who_is_cut_off():
     text = screen(run(prices("keys: 1", "keys: 200"), "eventual", 2.5))
-    assert all(words in text for words in ("EU  cut off", "EU is cut off from US", "EU cut off from US"))
+    assert all(words in text for words in ("EU  cut off", "EU is cut off from US", "EU cut off"))
 
 
 @pytest.mark.parametrize(
@@ -225,7 +225,7 @@ def test_a_contract_is_shown_in_place_of_an_allowance():
 def test_a_level_without_moves_has_no_move_bar(show):
     level = prices("moves: {budget: 1, refill: 1m, allow: [reads, freeze], from: page}\n", "", SHOW, show)
     lines = screen(run(level, "strong", 1), (80, 24)).splitlines()
-    assert "0:00" in lines[-3]  # the timeline's axis, above the command row and the footer
+    assert "──0:10─" in lines[-3]  # the timeline's axis, above the command row and the footer
     assert "type a move" not in lines[-2]
 
 

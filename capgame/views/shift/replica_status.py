@@ -1,7 +1,8 @@
 """How each replica has itself been answering.
 
 A request that is late, or that gets no reply, says nothing about the node that was asked: the customer may be far away
-or cut off, or the leader may be down. The map shows those as the customers' outcomes.
+or cut off, or the leader may be down. Nor does a refusal by a healthy node that lacks a leader or a quorum because others
+are down or slow. The map shows those as the customers' outcomes.
 """
 
 from __future__ import annotations
@@ -36,7 +37,7 @@ def replica_statuses(session: Session) -> dict[str, ReplicaStatus]:
     has_reads = any(f in READ_OPERATIONS for f in expected)
     has_updates = any(f not in READ_OPERATIONS for f in expected)
     kinds = 2 if has_reads and has_updates else 1
-    statuses = {name: _status_from_requests(ops, kinds=kinds) for name, ops in asked.items()}
+    statuses = {name: _status_from_requests(ops, kinds, _is_cut_off(session, name)) for name, ops in asked.items()}
     for charge in takewhile(lambda charge: charge.anomaly.at >= since_us, reversed(service.judge.charges)):
         name = operations[charge.anomaly.operations[0] - 1].asked
         if name and charge.price and statuses.get(name) is not ReplicaStatus.WRONG:
@@ -44,11 +45,18 @@ def replica_statuses(session: Session) -> dict[str, ReplicaStatus]:
     return statuses
 
 
-def _status_from_requests(operations: Sequence[Operation], *, kinds: int) -> ReplicaStatus:
+def _is_cut_off(session: Session, node: str) -> bool:
+    """Return whether a cut separates a node from any other, in either direction."""
+    links = session.cluster.network.links
+    peers = (peer for peer in session.cluster.machines if peer != node)
+    return any(links[node, peer].down or links[peer, node].down for peer in peers)
+
+
+def _status_from_requests(operations: Sequence[Operation], kinds: int, is_cut_off: bool) -> ReplicaStatus:
     """Derive a status from a replica's latest requests, newest first. `kinds` is 2 if customers read and write."""
     reads, writes = _latest_by_kind([op for op in operations if op.completion is OK or op.why])
-    refuses_reads = bool(reads) and all(map(_is_own_refusal, reads))
-    refuses_writes = bool(writes) and all(map(_is_own_refusal, writes))
+    refuses_reads = bool(reads) and all(_is_own_refusal(op, is_cut_off) for op in reads)
+    refuses_writes = bool(writes) and all(_is_own_refusal(op, is_cut_off) for op in writes)
     if refuses_reads + refuses_writes == kinds:
         return ReplicaStatus.REFUSING
     if refuses_reads:
@@ -66,9 +74,11 @@ def _latest_by_kind(operations: Sequence[Operation]) -> tuple[list[Operation], l
     return reads[:STATUS_SAMPLE_SIZE], writes[:STATUS_SAMPLE_SIZE]
 
 
-def _is_own_refusal(op: Operation) -> bool:
-    """Return whether the node that was asked replied with an error, unless that is about another node."""
+def _is_own_refusal(op: Operation, is_cut_off: bool) -> bool:
+    """Return whether the node that was asked replied with an error about itself, or with any while it was cut off."""
     if op.completion is OK or op.node != op.asked:
         return False
     reason = as_reason(op.why)
-    return reason is None or reason.params.get("node", op.asked) == op.asked
+    if reason is not None and "node" in reason.params:
+        return bool(reason.params["node"] == op.asked)
+    return is_cut_off
