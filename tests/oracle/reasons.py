@@ -161,47 +161,47 @@ def _too_far(reason, requests):
     if not asked:
         yield f"no request went to {reason.node}"
     times = sorted(op.ended - op.at for op in asked if op.completion is OK)
-    said_us = sum(leg.round_trip_us for leg in reason.legs) or reason.takes_us
+    said_us = sum(hop.round_trip_us for hop in reason.hops) or reason.takes_us
     if times and times[-1] < JITTER * said_us:
         yield f"they took at most {times[-1]} us"
     if reason.takes_us <= reason.deadline_us and not (times and 2 * reason.takes_us > times[0]):
         yield f"distance took less than half of {times}"
     if reason.median_us is not None:
         yield from _late(reason, requests)
-    if sum(leg.round_trip_us for leg in reason.legs) > reason.takes_us:
-        yield "the legs take longer than the whole way"
-    for leg in reason.legs:
-        if not any(_took_leg(leg, reason, op, requests) for op in asked):
-            yield f"no request to {reason.node} had to go {leg}"
+    if sum(hop.round_trip_us for hop in reason.hops) > reason.takes_us:
+        yield "the hops take longer than the whole way"
+    for hop in reason.hops:
+        if not any(_took_hop(hop, reason, op, requests) for op in asked):
+            yield f"no request to {reason.node} had to go {hop}"
 
 
-def _took_leg(leg, reason, op, requests):
+def _took_hop(hop, reason, op, requests):
     """Return whether a request needed this round trip, by the cluster's state and by the messages that were sent."""
     geography = requests.service.cluster.geography
     regions = {**geography.nodes, **{f"c:{group}": region for group, region in geography.groups.items()}}
-    distances = geography.rtt_us[leg.source, leg.target], geography.client_rtt_us[leg.source, leg.target]
+    distances = geography.rtt_us[hop.source, hop.target], geography.client_rtt_us[hop.source, hop.target]
     flights = requests.flights_during(op)
     crossing = [
-        one for one in flights if (regions.get(one.source), regions.get(one.target)) == (leg.source, leg.target)
+        one for one in flights if (regions.get(one.source), regions.get(one.target)) == (hop.source, hop.target)
     ]
-    if leg.round_trip_us not in distances or not crossing:
+    if hop.round_trip_us not in distances or not crossing:
         return False
     states = requests.states_during(op)
-    match leg.kind:
-        case reasons.LegKind.REPLICA:
-            return (regions[f"c:{op.group}"], regions[op.asked]) == (leg.source, leg.target)
-        case reasons.LegKind.LEADER:
+    match hop.kind:
+        case reasons.HopKind.REPLICA:
+            return (regions[f"c:{op.group}"], regions[op.asked]) == (hop.source, hop.target)
+        case reasons.HopKind.LEADER:
             leaders = {name for state in states for name, machine in state.machines.items() if _leads(machine)}
-            return any(regions[leader] == leg.target for leader in leaders)
-        case reasons.LegKind.QUORUM:
+            return any(regions[leader] == hop.target for leader in leaders)
+        case reasons.HopKind.QUORUM:
             servers = {flight.source for flight in crossing if flight.source in geography.nodes}
-            return any(_lacks_nearer_quorum(leg, reason, op, requests, server) for server in servers)
+            return any(_lacks_nearer_quorum(hop, reason, op, requests, server) for server in servers)
 
 
-def _lacks_nearer_quorum(leg, reason, op, requests, server):
+def _lacks_nearer_quorum(hop, reason, op, requests, server):
     geography = requests.service.cluster.geography
     replicas = _replicas_asked(op, requests, server) or geography.nodes
-    nearer = [name for name in replicas if geography.rtt_us[leg.source, geography.nodes[name]] < leg.round_trip_us]
+    nearer = [name for name in replicas if geography.rtt_us[hop.source, geography.nodes[name]] < hop.round_trip_us]
     for state in requests.states_during(op):
         able = [name for name in nearer if state.machines[name].running]
         able = [name for name in able if name == server or not _is_sluggish(state.machines[name])]

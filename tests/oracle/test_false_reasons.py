@@ -118,18 +118,18 @@ def test_the_theorem_is_caught_where_the_majority_was_in_reach(monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "leg",
+    "hop",
     [
-        reasons.Leg(reasons.LegKind.LEADER, "far", "near", 150_000),
-        reasons.Leg(reasons.LegKind.LEADER, "home", "far", 150_000),
-        reasons.Leg(reasons.LegKind.QUORUM, "far", "home", 160_000),
-        reasons.Leg(reasons.LegKind.REPLICA, "home", "far", 160_000),
+        reasons.Hop(reasons.HopKind.LEADER, "far", "near", 150_000),
+        reasons.Hop(reasons.HopKind.LEADER, "home", "far", 150_000),
+        reasons.Hop(reasons.HopKind.QUORUM, "far", "home", 160_000),
+        reasons.Hop(reasons.HopKind.REPLICA, "home", "far", 160_000),
     ],
     ids=["the wrong region", "the wrong distance", "a nearer majority", "the wrong replica"],
 )
-def test_a_false_leg_is_caught(monkeypatch, leg):
+def test_a_false_hop_is_caught(monkeypatch, hop):
     find = failures.find_distance
-    monkeypatch.setattr(failures, "find_distance", lambda *given: replace(find(*given), legs=(leg,)))
+    monkeypatch.setattr(failures, "find_distance", lambda *given: replace(find(*given), hops=(hop,)))
     assert false_kinds(row_of_towns("is: raft, leader: n3")) == {"reason: TooFar"}
 
 

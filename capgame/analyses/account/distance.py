@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from capgame.analyses.account.obstacles import STOPPED, ClusterState, Trouble
 from capgame.analyses.account.quorums import find_quorum, replicas_in_reach
-from capgame.analyses.account.reasons import Leg, LegKind, TooFar
+from capgame.analyses.account.reasons import Hop, HopKind, TooFar
 from capgame.checkers.history.operation import OK, Operation
 from capgame.game.distance import baseline_at_node
 from capgame.game.service import Service
@@ -30,16 +30,16 @@ def find_distance(service: Service, state: ClusterState, op: Operation, node: st
     is_read = op.f in READ_OPERATIONS
     f = READ if is_read else WRITE
     server = find_server(service, state, op, node)
-    legs = list(_legs_to_server(service, op.group, node, server))
+    hops = list(_hops_to_server(service, op.group, node, server))
     quorum = find_quorum(service, state, op, server)
     if quorum and (farthest := _farthest_needed(geography, state, server, quorum)):
-        legs += _leg_between(geography, LegKind.QUORUM, server, farthest)
+        hops += _hop_between(geography, HopKind.QUORUM, server, farthest)
         geography = _without_short_cuts(geography, state, server, quorum, farthest)
     client_us = geography.client_rtt_us[geography.groups[op.group], geography.nodes[node]]
     takes_us = client_us + baseline_at_node(service, geography, node, f).total_us
-    takes_us = max(takes_us, sum(leg.round_trip_us for leg in legs))  # a user's strategy may have no estimate
+    takes_us = max(takes_us, sum(hop.round_trip_us for hop in hops))  # a user's strategy may have no estimate
     role = service.config.strategy.leader_word()
-    return TooFar(node, is_read, takes_us, op.deadline_us, tuple(legs), role, quorum.name if quorum else "")
+    return TooFar(node, is_read, takes_us, op.deadline_us, tuple(hops), role, quorum.name if quorum else "")
 
 
 def find_way_round_slow(service: Service, state: ClusterState, op: Operation, node: str) -> TooFar | None:
@@ -66,13 +66,13 @@ def explains(distance: TooFar, op: Operation) -> bool:
     if op.completion is not OK or op.ended is None:
         return distance.is_beyond_deadline
     took_us = op.ended - op.at
-    least_us = sum(leg.round_trip_us for leg in distance.legs) or distance.takes_us  # it may go there more than once
+    least_us = sum(hop.round_trip_us for hop in distance.hops) or distance.takes_us  # it may go there more than once
     if took_us < MAIN_PART * least_us:  # it went another way
         return False
-    return distance.is_beyond_deadline or (bool(distance.legs) and distance.takes_us >= MAIN_PART * took_us)
+    return distance.is_beyond_deadline or (bool(distance.hops) and distance.takes_us >= MAIN_PART * took_us)
 
 
-def _legs_to_server(service: Service, group: str, node: str, server: str) -> Iterator[Leg]:
+def _hops_to_server(service: Service, group: str, node: str, server: str) -> Iterator[Hop]:
     """Yield the round trips between regions from a group's customers to `node`, and from there to `server`."""
     geography = service.cluster.geography
     home = geography.groups[group]
@@ -80,15 +80,15 @@ def _legs_to_server(service: Service, group: str, node: str, server: str) -> Ite
     if region != home:
         status = service.statuses().get(server)
         is_at_leader = status is not None and status.leads and region == geography.nodes[server]
-        kind = LegKind.LEADER if is_at_leader else LegKind.REPLICA
-        yield Leg(kind, home, region, geography.client_rtt_us[home, region])
-    yield from _leg_between(geography, LegKind.LEADER, node, server)
+        kind = HopKind.LEADER if is_at_leader else HopKind.REPLICA
+        yield Hop(kind, home, region, geography.client_rtt_us[home, region])
+    yield from _hop_between(geography, HopKind.LEADER, node, server)
 
 
-def _leg_between(geography: Geography, kind: LegKind, node: str, other: str) -> Iterator[Leg]:
+def _hop_between(geography: Geography, kind: HopKind, node: str, other: str) -> Iterator[Hop]:
     """Yield the round trip between two nodes, unless they are in one region."""
     if geography.nodes[node] != geography.nodes[other]:
-        yield Leg(kind, geography.nodes[node], geography.nodes[other], round_trip_us(geography, node, other))
+        yield Hop(kind, geography.nodes[node], geography.nodes[other], round_trip_us(geography, node, other))
 
 
 def _farthest_needed(geography: Geography, state: ClusterState, server: str, quorum: Quorum) -> str | None:

@@ -341,9 +341,9 @@ def _typical_distance(alike: Mapping[int, Reason], operations: Sequence[Operatio
     """Return the commonest way of some requests, with the median time of the answers that came by it."""
     distances = {op_id: reason for op_id, reason in alike.items() if isinstance(reason, reasons.TooFar)}
     # A request to a node that knew no leader has no known way.
-    ways = Counter(distance.legs for distance in distances.values() if distance.legs)
-    legs = max(ways, key=ways.__getitem__, default=())
-    same_way = {op_id: distance for op_id, distance in distances.items() if distance.legs == legs}
+    ways = Counter(distance.hops for distance in distances.values() if distance.hops)
+    hops = max(ways, key=ways.__getitem__, default=())
+    same_way = {op_id: distance for op_id, distance in distances.items() if distance.hops == hops}
     [(typical, _)] = Counter(same_way.values()).most_common(1)
     with_deadline = (op for op in operations if op.id in same_way and op.deadline_us == typical.deadline_us)
     return replace(typical, median_us=measure_latency(with_deadline).median_us)

@@ -100,7 +100,7 @@ class ExpiredLease:
     ttl_us: int
 
 
-class LegKind(StrEnum):
+class HopKind(StrEnum):
     """What a request went to another region for."""
 
     REPLICA = "replica"  # the one that its customer asked
@@ -109,10 +109,10 @@ class LegKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Leg:
+class Hop:
     """A round trip between two regions on a request's way."""
 
-    kind: LegKind
+    kind: HopKind
     source: str
     target: str
     round_trip_us: int
@@ -126,9 +126,9 @@ class TooFar:
     is_read: bool
     takes_us: int  # by distance alone
     deadline_us: int
-    legs: tuple[Leg, ...] = ()  # in the order of the request's way, as far as they are known
+    hops: tuple[Hop, ...] = ()  # in the order of the request's way, as far as they are known
     leader_role: str = "leader"
-    quorum: str = ""  # what the last leg is for, if it is to a quorum: "majority", "read" or "write"
+    quorum: str = ""  # what the last hop is for, if it is to a quorum: "majority", "read" or "write"
     median_us: int | None = None  # of the late answers that went this way; None if none came
 
     @property

@@ -150,22 +150,22 @@ def _describe_timing(
 
 def _describe_distance(reason: reasons.TooFar) -> str:
     """Name each round trip between regions, and compare the time that the requests took with their deadline."""
-    legs = [_describe_leg(leg, reason) for leg in reason.legs]
+    hops = [_describe_hop(hop, reason) for hop in reason.hops]
     deadline = format_ms(reason.deadline_us)
-    if legs and reason.median_us is not None:
-        return join_sentences(*legs, tr("account.late", time=format_ms(reason.median_us), deadline=deadline))
+    if hops and reason.median_us is not None:
+        return join_sentences(*hops, tr("account.late", time=format_ms(reason.median_us), deadline=deadline))
     operation = tr_term(READ if reason.is_read else WRITE)
     time = format_ms(reason.takes_us)
     total = tr("account.too-far", node=reason.node, operation=operation, time=time, deadline=deadline)
-    return join_sentences(*legs, total)
+    return join_sentences(*hops, total)
 
 
-def _describe_leg(leg: reasons.Leg, reason: reasons.TooFar) -> str:
-    places = {"source": region_name(leg.source), "target": region_name(leg.target)}
-    time = format_ms(leg.round_trip_us)
-    if leg.kind is reasons.LegKind.QUORUM:
-        return tr(f"account.leg-{reason.quorum}", time=time, **places)
-    return tr(f"account.leg-{leg.kind}", role=tr_term(reason.leader_role), time=time, **places)
+def _describe_hop(hop: reasons.Hop, reason: reasons.TooFar) -> str:
+    places = {"source": region_name(hop.source), "target": region_name(hop.target)}
+    time = format_ms(hop.round_trip_us)
+    if hop.kind is reasons.HopKind.QUORUM:
+        return tr(f"account.hop-{reason.quorum}", time=time, **places)
+    return tr(f"account.hop-{hop.kind}", role=tr_term(reason.leader_role), time=time, **places)
 
 
 def _describe_obstacle(reason: reasons.Blocked) -> str:
