@@ -100,7 +100,7 @@ class Palette:
             area=blend(bg, fg, 0.055), chip=blend(bg, fg, 0.15), chip_silent=blend(bg, fg, 0.10),
             chip_leads=blend(bg, ok, 0.34), chip_loses=blend(bg, wrong, 0.34),
             chip_campaigns=blend(bg, late, 0.25),
-            ok_fill=blend(bg, ok, 0.52), late_fill=blend(bg, late, 0.52),
+            ok_fill=blend(bg, ok, 0.52), late_fill=blend(bg, late, 0.62),
             unanswered_ink=blend(bg, late, 0.35), wrong_ink=blend(bg, wrong, 0.35),
             unanswered_band=blend(bg, late, 0.25), wrong_band=blend(bg, wrong, 0.25),
             fault_band=blend(bg, fault, 0.30), wall_band=blend(bg, fault, 0.20), you_band=blend(bg, you, 0.32),

@@ -27,6 +27,7 @@ class Leg:
     time_us: int
     replied: tuple[str, ...] = ()  # if several nodes were asked; it includes `source`, if that has a copy of its own
     missing: tuple[str, ...] = ()  # the others that were asked
+    needed: int = 0  # how many of them all had to reply, if too few did and the strategy says
 
     def lengthened(self, time_us: int) -> Leg:
         return replace(self, time_us=self.time_us + time_us)

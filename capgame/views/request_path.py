@@ -14,6 +14,7 @@ from capgame.values.units import MILLISECOND_US, format_bare_ms, format_ms
 from capgame.views.wording.operation_labels import operation_verb
 
 NEAR_PERCENT = 90  # regions with this share of the worst figure count as equal, so that jitter doesn't decide
+SHORT_TRIP_PERCENT = 5  # of the whole time; a shorter trip to the first node needs no row of its own
 FAILURE_KINDS = (LegKind.SILENCE, LegKind.REFUSAL)
 
 type LegRun = tuple[Leg, ...]  # legs that one phrase describes
@@ -166,6 +167,9 @@ def _near_the_top(paths: Sequence[PathView], figure: Callable[[PathView], float]
 def _join_legs(legs: Sequence[Leg], most: int) -> list[LegRun]:
     """Join the legs that one phrase can describe, as far as needed for them to fit: queues, routes and rounds."""
     runs: list[LegRun] = [(leg,) for leg in legs]
+    is_next_door = 100 * legs[0].time_us < SHORT_TRIP_PERCENT * _run_us(tuple(legs))
+    if len(runs) > 1 and is_next_door and _continues(runs[0], runs[1]):
+        runs[:2] = [runs[0] + runs[1]]
     queues = tuple(leg for leg in legs if leg.kind is LegKind.QUEUE)
     if len(runs) > most and queues:
         failures = [run for run in runs if run[0].kind in FAILURE_KINDS]
@@ -238,7 +242,9 @@ def _silence_phrases(leg: Leg, time: str) -> tuple[str, ...]:
     if not leg.replied:
         return silence, brief
     share = tr("path.share", replied=len(leg.replied), asked=len(leg.replied) + len(leg.missing))
-    return tr("path.only", leg=silence, share=share), silence, tr("path.few-answers", time=time, share=share), brief
+    if leg.needed:
+        share = tr("path.needed", share=share, needed=leg.needed)
+    return tr("path.only", leg=silence, share=share), tr("path.only", leg=time, share=share), share
 
 
 def _refusal_phrases(node: str, error: str) -> tuple[str, ...]:

@@ -124,9 +124,10 @@ def test_a_draft_keeps_its_total_and_the_limits():
 def test_a_cut_keeps_the_name_that_the_forecast_gave_it(counts, cut):
     level = open_level(faults=[{"at": "1s", "cut": cut}])
     result = run_level(level, knobs={"place": place(counts)}, until_us=2_000_000).result
-    assert all(
-        span.label.startswith("ASIA cut off") for span in debrief_view(ScoredRun(level, result), None, None).faults
-    )
+    rows = debrief_view(ScoredRun(level, result), None, None).timeline.rows
+    assert all(fault.description.startswith("ASIA cut off") for fault in rows[0].faults)
+    assert not any(row.faults for row in rows[1:])
+    assert rows[0].faults or (cut, counts) == ("* | asia", (5, 0, 0)), "only a cut that hits nothing has no bar"
 
 
 def test_adding_a_machine_spares_the_regions_that_the_player_has_filled():

@@ -19,7 +19,7 @@ from capgame.render.state import MessageDot, RenderState
 from capgame.views.region_links import RegionLink
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import run_until
-from tests.support.shift_moments import run
+from tests.support.shift_moments import run, session_at
 
 S = 1_000_000
 ROAD = {"bay~mesa": 40, "mesa~glen": 20, "glen~cape": 50, "bay~glen": 60, "mesa~cape": 70, "bay~cape": 110}
@@ -162,6 +162,23 @@ def test_selecting_a_region_makes_room_for_its_request_beside_large_cards():
     view = build_shift_view(run("sold-out", "raft", "", 3))
     assert "⌂ EU" not in drawn(view, (80, 12)).text()
     assert "⌂ EU" in drawn(view, (80, 12), RenderState(focus="eu")).text()
+
+
+@pytest.mark.slow
+def test_the_map_and_the_timeline_name_the_same_side_of_a_cut_that_no_machine_is_behind():
+    level = find_level("rolling-blackouts")
+    view = build_shift_view(session_at(level, 39, offer="crdt", knobs={"place": "5-0-0-0"}))
+    assert view.faults[-1].label.startswith("BAY cut off")
+    assert [region.name for region in view.regions if region.cut_off] == ["bay"]
+
+
+def test_a_count_on_the_customers_bar_leaves_the_bar_its_length():
+    view = view_of()
+    failing = replace(view.groups[1], ok=0, refused=18)
+    canvas = drawn(replace(view, groups=(failing,)))
+    bar = map_layout(80, 10, view).customers["mesa"]
+    assert "18 refused" in canvas.text().splitlines()[bar.y + 1]
+    assert sum(run.width for run in canvas.line_runs(bar.y + 1) if run.bg == canvas.palette.unanswered) == bar.width
 
 
 def placements_of(name):

@@ -57,9 +57,9 @@ def test_words_that_are_longer_than_their_arrow_stand_beside_it():
     assert "─▸n3 40 ms for 3 of 5: n1 n2 n3" in drawn(cape_write(legs=(quorum,), total_us=40 * MS))[0]
 
 
-def test_a_request_without_an_answer_ends_in_a_cross_at_a_silent_node():
+def test_a_request_without_an_answer_is_a_broken_line_to_a_silent_node():
     _, silence = drawn(STALLED)
-    assert "n1✕╌" in silence
+    assert "n1◂╌" in silence
     assert "999 ms, no answer from n1 n2 n3: only 2 of 5" in silence
 
 
@@ -67,8 +67,9 @@ def test_in_one_region_the_legs_are_words_without_arrows():
     path = cape_write(node_regions=dict.fromkeys(("n2", "n4", "n5"), "cape"))
     rows = drawn(path, height=4, columns={"cape": 40})
     assert "─" not in "".join(rows)
-    assert ["2 ms to n5" in rows[0], "to leader n2" in rows[1], "3 of 5" in rows[2]] == [True] * 3
-    assert (rows[2].endswith("= 204 ms"), rows[3].strip()) == (True, "late, max 155 ms")
+    assert "to leader n2 via n5" in rows[0]
+    assert "3 of 5" in rows[1]
+    assert (rows[1].endswith("= 204 ms"), rows[2].strip()) == (True, "late, max 155 ms")
 
 
 @pytest.mark.parametrize(("focus", "title"), [("", "CAPE"), ("n3", "MESA"), ("mesa", "MESA"), ("glen", "GLEN")])

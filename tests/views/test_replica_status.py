@@ -1,5 +1,7 @@
 """The status of a replica says which requests it refuses itself."""
 
+import pytest
+
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.sim.stepped import run_stepped
@@ -59,6 +61,27 @@ def test_a_healthy_node_is_not_blamed_for_customers_who_cannot_reach_it():
         assert not groups["city"].not_answered
         in_city = {node.status for node in view.nodes if node.region == "city"}
         assert in_city <= {ReplicaStatus.ANSWERING, ReplicaStatus.IDLE}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "second", "choices", "healthy"),
+    [
+        ("storm-warning", 24, {"offer": "r3-w3", "seed": "OAK", "knobs": {"place": "3-1-1"}}, ("n4", "n5")),
+        ("aftershocks", 45, {"offer": "majority", "knobs": {"place": "0-5-2"}}, ("n6", "n7")),
+    ],
+    ids=["slow replicas", "crashed replicas"],
+)
+def test_a_healthy_node_is_not_blamed_for_the_quorum_that_it_lacks(name, second, choices, healthy):
+    view = build_shift_view(session_at(find_level(name), second, **choices))
+    assert all(group.not_answered for group in view.groups)
+    assert {node.status for node in view.nodes if node.name in healthy} == {ReplicaStatus.IDLE}
+
+
+def test_a_crashed_leader_is_marked_until_another_leads():
+    level = load_text(FROZEN_LEADER + "faults: [{at: 1s, crash: n1}]")
+    assert "leader down" in screen(build_shift_view(session_at(level, 1.05)))
+    assert not any(node.led_last for node in build_shift_view(session_at(level, 4.9)).nodes)
 
 
 def test_a_follower_is_not_blamed_for_its_leaders_refusals():

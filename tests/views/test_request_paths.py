@@ -10,6 +10,8 @@ from capgame.checkers.history.operation import Operation
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.past import Moment
+from capgame.game.session import Session
+from capgame.levels.catalogue import find_level
 from capgame.render.report.capture import FrameRecorder
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.autopause import AutoPause
@@ -142,11 +144,14 @@ def test_looking_back_rewinding_and_a_report_show_the_paths_of_the_live_run():
     assert recorder.finish(run.result).views[0][0].paths == live
 
 
-def test_rows_keep_every_leg_if_there_is_room_and_join_a_route_if_not():
+def test_rows_keep_every_long_leg_if_there_is_room_and_join_a_route_if_not():
     path = cape_write()
-    assert [row.labels[0] for row in path.rows(4)] == [
-        "2 ms to n5", "101 ms to leader n2", "101 ms for 3 of 5: n2 n3 n4"
+    assert len(path.rows(4)) == 2, "2 ms to the first node need no row"
+    far = replace(path, legs=(path.legs[0].lengthened(38_000), *path.legs[1:]), total_us=path.total_us + 38_000)
+    assert [row.labels[0] for row in far.rows(4)] == [
+        "40 ms to n5", "101 ms to leader n2", "101 ms for 3 of 5: n2 n3 n4"
     ]  # fmt: skip
+    assert len(far.rows(2)) == 2
     route, quorum = path.rows(2)
     assert route.labels[0] == "103 ms to leader n2 via n5"
     assert [stop.region for stop in (*route.stops, *quorum.stops)] == ["cape", "cape", "bay", "bay", "cape"]
@@ -163,3 +168,17 @@ def test_the_rows_add_up_to_the_total_although_each_is_rounded(most):
     for row in rows:
         for label in row.labels:
             assert sum(int(part.split()[0]) for part in label.split(" + ")) == row.time_ms
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "second", "choices", "region", "words"),
+    [
+        ("aftershocks", 45, {"offer": "majority", "knobs": {"place": "0-5-2"}}, "hills", "2 of 7, needs 4"),
+        ("storm-warning", 8, {"offer": "r3-w3", "seed": "OAK", "knobs": {"place": "3-1-1"}}, "south", "needs 3"),
+    ],
+)
+def test_a_quorum_that_falls_short_says_how_many_it_needed(name, second, choices, region, words):
+    session = Session(configure_run(find_level(name), **choices), kernel="stepped", watched=True)
+    run_stepped(session.advance(second * 1_000_000))
+    assert words in build_shift_view(session).paths[region].rows(2)[-1].labels[0]

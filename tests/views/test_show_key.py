@@ -165,7 +165,10 @@ def test_of_many_keys_those_written_during_the_partition_are_marked():
 
 def test_map_banner_and_timeline_agree_on_who_is_cut_off():
     text = screen(run(prices("keys: 1", "keys: 200"), "eventual", 2.5))
-    assert all(words in text for words in ("EU  cut off", "EU is cut off from US", "EU cut off"))
+    assert all(words in text for words in ("EU  cut off", "EU is cut off from US"))
+    lines = text.splitlines()
+    timeline_row = next(index for index, line in enumerate(lines) if line.startswith(" EU  ▂"))
+    assert "cut off" in lines[timeline_row - 1]
 
 
 @pytest.mark.parametrize(
@@ -239,7 +242,7 @@ def test_a_main_level_shows_data_and_whole_budgets_on_the_smallest_screen(name, 
         seen, text = build_shift_view(session), screen(session, (80, 24))
     assert seen.copies
     for copy in seen.copies:
-        wordings = copy.values if level.placement else copy.values[:1]  # a region of several machines abbreviates
+        wordings = copy.values if level.placement or len(seen.nodes) > 3 else copy.values[:1]  # small chips abbreviate
         assert any(wording in text for wording in wordings)
     for budget in (seen.uptime, seen.truth):
         assert any(wording in text for wording in budget.usage.label.status)

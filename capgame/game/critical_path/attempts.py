@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import groupby
 
 from capgame.checkers.history.operation import OK, Operation
@@ -14,7 +15,9 @@ from capgame.game.request_path import find_operation
 from capgame.game.service import Service
 from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import client_endpoint
+from capgame.strategies.progress import Quorum
 from capgame.values.legs import CUSTOMER, Leg, LegKind
+from capgame.values.quorum import majority
 
 
 def critical_path(service: Service, op: Operation, until_us: int) -> tuple[Leg, ...]:
@@ -24,8 +27,21 @@ def critical_path(service: Service, op: Operation, until_us: int) -> tuple[Leg, 
     """
     known = service.recent_trace.paths
     if (op.id, until_us) not in known:
-        known[op.id, until_us] = tuple(_find_legs(service, op, until_us))
+        known[op.id, until_us] = tuple(_with_quorum(service, op, leg) for leg in _find_legs(service, op, until_us))
     return known[op.id, until_us]
+
+
+def _with_quorum(service: Service, op: Operation, leg: Leg) -> Leg:
+    """Add how many replies a node needed to a leg in which it got too few. The messages can't show that."""
+    if leg.kind is not LegKind.SILENCE or not leg.replied:
+        return leg
+    quorum = ask(service.inspector.quorum, leg.source, op)
+    if not quorum and service.config.strategy.by_majority:
+        members = service.cluster.members
+        quorum = Quorum("majority", tuple(members), majority(len(members)))
+    if not quorum or set(quorum.nodes) != {*leg.replied, *leg.missing} or len(leg.replied) >= quorum.needed:
+        return leg
+    return replace(leg, needed=quorum.needed)
 
 
 def _find_legs(service: Service, op: Operation, until_us: int) -> list[Leg]:

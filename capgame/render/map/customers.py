@@ -51,7 +51,9 @@ def draw_customers(canvas: Canvas, view: ShiftView, state: RenderState, layout: 
             _draw_compact_group(canvas, view, layout, group, is_bar_taken=story is not None and story.y > rect.y)
         else:
             _draw_tall_group(canvas, rect, group, simple=view.is_simple)
-        if story is not None:
+        if story is not None and story.y > rect.y:
+            _write_on_bar(canvas, rect._replace(y=story.y), group, story.span.text)
+        elif story is not None:
             canvas.put_spans(story.x, story.y, story.span)
         if target := state.targets.get(group.name):
             canvas.put(rect.x - 1, rect.y, f" {target.key} ", canvas.palette.background, canvas.palette.you, bold=True)
@@ -61,7 +63,7 @@ def draw_outcome_bar(canvas: Canvas, x: int, y: int, width: int, counts: Outcome
     palette = canvas.palette
     styles = (
         ("█", palette.ok_fill, None),
-        ("▓", palette.unanswered, palette.unanswered_band),
+        ("▓", palette.late_fill, palette.late_fill),
         ("╱", palette.unanswered_ink, palette.unanswered),
         ("╱", palette.unanswered_ink, palette.unanswered),
         ("▒", palette.wrong, None),
@@ -187,23 +189,44 @@ def _draw_compact_group(
 ) -> None:
     """Draw a group of customers in two rows: its name or rate with its answer time, and then the bar of its outcomes.
 
-    The counts of the outcomes go into the first row or, if some failed and that says more, before the bar.
+    The counts of the outcomes go into the first row or, if some failed and that says more, on the bar.
     """
     rect = layout.customers[group.region]
     free = _draw_group_row(canvas, view, layout, group)
     beside = _count_spans(canvas, group, free.width, simple=view.is_simple)
     if rect.height > 1:
-        x = rect.x
-        before_bar = [] if is_bar_taken else _failure_counts(canvas, view, group, rect.width)
-        if len(before_bar) > len(beside):
-            x = canvas.put_spans(x, rect.y + 1, *before_bar) + 1
+        draw_outcome_bar(canvas, rect.x, rect.y + 1, rect.width, outcome_counts(group))
+        on_bar = [] if is_bar_taken else _failure_counts(canvas, view, group, rect.width)
+        if len(on_bar) > len(beside):
+            _write_on_bar(canvas, rect._replace(y=rect.y + 1), group, " " + "".join(span.text for span in on_bar))
             beside = []
-        draw_outcome_bar(canvas, x, rect.y + 1, rect.right - x, outcome_counts(group))
     canvas.put_right(free.right - 1, rect.y, *beside)
 
 
+def _write_on_bar(canvas: Canvas, bar: Rect, group: GroupView, text: str) -> None:
+    """Write a text at the end of a group's bar, where its failures are. The colours stay behind the letters."""
+    palette = canvas.palette
+    failed = palette.background, palette.unanswered
+    inks_and_fills = (
+        (palette.text, palette.ok_fill),
+        (palette.background, palette.late_fill),
+        failed,
+        failed,
+        (palette.text, palette.wrong_band),
+        (palette.wrong_ink, palette.wrong),
+    )
+    cells = zip(allocate_cells(outcome_counts(group), bar.width), inks_and_fills, strict=True)
+    colours = [pair for count, pair in cells for _ in range(count)]
+    x = bar.right - text_width(text)
+    if not (colours and canvas.mode.coloured):
+        canvas.put(x, bar.y, text, bg=palette.area, bold=True)
+        return
+    for letter in text:
+        x = canvas.put(x, bar.y, letter, *colours[min(x, bar.right - 1) - bar.x], bold=True)
+
+
 def _failure_counts(canvas: Canvas, view: ShiftView, group: GroupView, row_width: int) -> list[Span]:
-    """Return the counts that fit into a row beside a bar; none if no request failed."""
+    """Return the counts that fit on a bar of this width and leave some of it free; none if no request failed."""
     if group.late + group.not_answered + group.wrong == group.old:
         return []
     room = min(row_width - _MIN_BAR_WIDTH, max(_ONE_COUNT_WIDTH, row_width * 3 // 5))

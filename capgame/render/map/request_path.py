@@ -3,7 +3,7 @@
     ⌂ CAPE      n2◂────────── 102 ms to leader n2 via n5 ───────────⌂   = 204 ms
     late write  n2────── 102 ms for 3 of 5: n2 n3 n4 ─────────────▸n4    max 155
 
-A leg that stays in one region is only its words. One that got no reply ends in `✕`.
+A leg that stays in one region is only its words. One that got no reply is a broken line.
 """
 
 from __future__ import annotations
@@ -127,9 +127,9 @@ def _mark_texts(row: PathRow, columns: Mapping[str, int]) -> dict[str, str]:
     texts[first.region] = _stop_name(first)
     previous = next(stop for stop in reversed(row.stops) if stop.region != last.region)
     if columns[previous.region] < columns[last.region]:
-        texts[last.region] = f"{'✕' if row.is_broken else '▸'}{_stop_name(last)}"
+        texts[last.region] = f"▸{_stop_name(last)}"
     else:
-        texts[last.region] = f"{_stop_name(last)}{'✕' if row.is_broken else '◂'}"
+        texts[last.region] = f"{_stop_name(last)}◂"
     return texts
 
 

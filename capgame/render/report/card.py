@@ -104,13 +104,9 @@ def _timeline_element(run: ScoredRun) -> str:
     columns = FEW_REGIONS_COLUMNS if len(view.rows) <= 2 else TIMELINE_COLUMNS
     scale = (WIDTH - 2 * MARGIN) / (columns * CELL_WIDTH)
     rows = int(TIMELINE_HEIGHT / (scale * CELL_HEIGHT))
-    canvas, _, bands = draw_report_timeline(view, (), DARK_PALETTE, columns, rows)
+    canvas = draw_report_timeline(view, (), DARK_PALETTE, columns, rows).canvas
     top = TIMELINE_TOP + (TIMELINE_HEIGHT - canvas.height * CELL_HEIGHT * scale) / 2
     picture = canvas_to_svg(canvas, DARK_PALETTE.text, DARK_PALETTE.background)
-    for band in bands[::2]:  # stripes show whose row a fault stands in
-        _, y, width, height = band.rect
-        area = f'y="{y * CELL_HEIGHT}" width="{width * CELL_WIDTH}" height="{height * CELL_HEIGHT}"'
-        picture += f'<rect {area} fill="{DARK_PALETTE.text}" opacity="0.07"/>'
     return f'<g transform="translate({MARGIN} {top:.0f}) scale({scale:.3f})">{picture}</g>'
 
 

@@ -103,6 +103,8 @@ class _Chart:
         y = self._draw_fault_lanes(canvas, top, self._unplaced, shares.unplaced)
         drawn = []
         for row, bars, lane_count in zip(self._view.rows, self._bars_by_row, shares.lanes, strict=True):
+            if any(shares.lanes) and len(drawn) % 2 == 0:  # stripes show which region a lane belongs to
+                canvas.fill(0, y, canvas.width, lane_count + 1, canvas.palette.area)
             y = self._draw_fault_lanes(canvas, y, bars, lane_count)
             behind = () if lane_count else self._bars(row.faults, is_brief=True)
             drawn.append(self._draw_row(canvas, y, row, behind))

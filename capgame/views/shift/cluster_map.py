@@ -34,11 +34,15 @@ def region_views(session: Session, visibility: VisibilityFilter) -> tuple[Region
     cuts = [active for active in session.nemesis.active if visibility.shows_fault(active) and _cuts_regions(active)]
     claims = _cut_off_claims(session, regions, cuts) if cuts else {}
     main_nodes = [node for name, nodes in regions.items() if name not in claims for node in nodes]
+    # If every node is on one side, the cut's label decides, as on the timeline.
+    labelled = set() if claims else _regions_labelled_cut_off(session, cuts)
     views = []
     for name, nodes in regions.items():
         if name in claims:
             claim = claims[name]
             views.append(RegionView(name, nodes, True, (claim,), _customers_reach(session, name, claim.others)))
+        elif labelled:
+            views.append(RegionView(name, nodes, name in labelled))
         else:
             is_cut_off = not nodes and _blocks_customers(cuts, name, main_nodes)
             views.append(RegionView(name, nodes, is_cut_off))

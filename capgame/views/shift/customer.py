@@ -20,7 +20,7 @@ from capgame.game.session import Session
 from capgame.i18n import punctuate, tr, tr_prose
 from capgame.sim.workloads.copies.reader import PictureKind
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import SECOND_US, format_ms
+from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import CustomerView, Mark
 from capgame.views.shift.copies.amounts import describe_levels
 from capgame.views.shift.copies.sight import Sight
@@ -114,8 +114,8 @@ def _lost_update(sight: Sight) -> Operation | None:
 
 def _describe_failure(op: Operation) -> str:
     status = response_status(op)
-    if status is ResponseStatus.LATE and op.ended is not None:
-        return tr("copies.late", time=format_ms(op.ended - op.at))
+    if status is ResponseStatus.LATE:
+        return tr("copies.late")
     return tr("copies.turned-away" if status is ResponseStatus.REFUSED else "copies.no-answer")
 
 

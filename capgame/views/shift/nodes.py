@@ -109,7 +109,8 @@ def _node_view(session: Session, name: str, status: NodeStatus | None, reference
     state = NodeState.DOWN if status is None else _machine_state(machine)
     view = _machine_view(session, machine, state, load)
     if status is None:
-        return view(hears=())
+        takeovers = session.cluster.takeovers
+        return view(hears=(), led_last=bool(takeovers) and takeovers[-1].node == name)
     notes = tuple(filter(None, (describe_tokens(session.service, name), *status.notes)))
     per_second = load[-2] if session.now >= SECOND_US else load[-1]
     if name in session.cluster.geography.resource:

@@ -1,8 +1,8 @@
 """How each replica has itself been answering.
 
 A request that is late, or that gets no reply, says nothing about the node that was asked: the customer may be far away
-or cut off, or the leader may be down. Nor does a refusal by a healthy node that lacks a leader or a quorum because others
-are down or slow. The map shows those as the customers' outcomes.
+or cut off, or the leader may be down. Nor does a refusal by a healthy node that lacks a leader or a quorum because
+others are down or slow. The map shows those as the customers' outcomes.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ from itertools import takewhile
 from capgame.checkers.history.operation import OK, Operation
 from capgame.game.session import Session
 from capgame.i18n import as_reason
+from capgame.i18n.reasons import ReasonCode, reason_code
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
 from capgame.views.shift.traffic import STALE_KINDS
@@ -21,6 +22,10 @@ from capgame.views.shift.view import ReplicaStatus
 
 STATUS_WINDOW_US = 2 * SECOND_US  # the same as for the customers' bars
 STATUS_SAMPLE_SIZE = 2  # requests of a kind that must agree: few, so that a replica's status follows a move quickly
+OWN_CONDITIONS = (
+    ReasonCode.FENCED, ReasonCode.FROZEN, ReasonCode.OVERLOADED, ReasonCode.DISK_FULL, ReasonCode.WIPED,
+    ReasonCode.NO_SHARE,
+)  # fmt: skip
 
 
 def replica_statuses(session: Session) -> dict[str, ReplicaStatus]:
@@ -79,6 +84,6 @@ def _is_own_refusal(op: Operation, is_cut_off: bool) -> bool:
     if op.completion is OK or op.node != op.asked:
         return False
     reason = as_reason(op.why)
-    if reason is not None and "node" in reason.params:
-        return bool(reason.params["node"] == op.asked)
-    return is_cut_off
+    if reason is not None and reason.params.get("node", op.asked) != op.asked:
+        return False
+    return is_cut_off or reason_code(op.why) in OWN_CONDITIONS

@@ -131,6 +131,7 @@ class NodeView:
     clock_known: bool = True
     status: ReplicaStatus = ReplicaStatus.IDLE  # only in a view with pictures
     quorum: tuple[str, ...] = ()  # wordings of how many nodes it waits for, longest first; only on the choice page
+    led_last: bool = False  # it is down, and no node has led since it did
     asks_pre_votes: bool = False  # its strategy calls it a candidate, but it has not begun a term
 
     @property
