@@ -25,6 +25,7 @@ _PLAY_NAME_WIDTH = 6
 _WIDTH_MIN = 40
 _MEDIAN_COLUMNS_MIN = 48  # that the axis must keep for the answer times to be shown
 _ROWS_MAX = 40
+_LEAST_ROWS_MAX = 5
 _MOVE_LANES_MAX = 4
 
 
@@ -62,6 +63,11 @@ def draw_shift_overview(canvas: Canvas, report: DebriefView, marked: Sequence[It
     for y, lane in enumerate(lanes, chart_rows.stop):
         draw_move_lane(canvas, y, axis, lane)
     return wanted
+
+
+def least_overview_height(report: DebriefView) -> int:
+    """Return the rows for one line of each region, the axis and, if there are any, the moves."""
+    return min(_LEAST_ROWS_MAX, len(report.timeline.rows) + 1 + bool(report.moves))
 
 
 def draw_lanes(canvas: Canvas, report: DebriefView, lanes: Sequence[Lane]) -> int:

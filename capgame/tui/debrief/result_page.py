@@ -11,7 +11,7 @@ from capgame.render.canvas import Canvas
 from capgame.render.debrief import result
 from capgame.render.debrief.account import draw_account
 from capgame.render.debrief.rows import draw_rows
-from capgame.render.timeline.result import draw_shift_overview
+from capgame.render.timeline.result import draw_shift_overview, least_overview_height
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text
 from capgame.views.account.items import ItemView, leading_items
@@ -55,6 +55,7 @@ class ResultPage:
         )
         self._rows.update(partial(draw_rows, table=table, selected=selected))
         self._next_step.update(tr("tradeoff.running") if view.pending else result.next_step_text(report, view))
+        self._timeline.styles.min_height = least_overview_height(report)
         self._timeline.update(lambda canvas: draw_shift_overview(canvas, report, self._marked))
         self._remarks.update(result.remarks_text(report, view))
 
