@@ -84,6 +84,8 @@ class PathView:
     def verdict_labels(self) -> tuple[str, ...]:
         """Wordings of the outcome and the deadline, longest first."""
         outcome = tr(f"path.outcome-{self.outcome}")
+        if self.outcome is Outcome.REFUSED and self.legs and self.legs[-1].kind is LegKind.SILENCE:
+            return (tr("path.gave-up"),)
         if self.outcome in (Outcome.REFUSED, Outcome.WRONG):
             return (outcome,)
         limit = tr("path.limit", time=format_ms(self.deadline_us))

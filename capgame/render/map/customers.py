@@ -23,6 +23,7 @@ OutcomeCounts = tuple[int, int, int, int, int, int]
 
 _OUTCOME_TERMS = ("ok", "late", "refused", "unanswered", "old", "wrong")
 _ONE_COUNT_WIDTH = 14  # holds `100 unanswered`
+_WIDE_ROW = 44
 _MIN_BAR_WIDTH = 2  # with the gap before it
 
 
@@ -241,7 +242,7 @@ def _draw_group_row(canvas: Canvas, view: ShiftView, layout: MapLayout, group: G
         colour = canvas.palette.fault if group.cut_off else canvas.palette.muted
         canvas.put(rect.x + 2, area.bottom - 1, clip(route, rect.width - 2), colour)
         route = ""
-    name = _compact_name(view, group)
+    name = _compact_name(view, group, rect.width)
     labels = [f"⌂ {name} {route}".rstrip(), f"⌂ {route}" if route and (group.routed or group.cut_off) else f"⌂ {name}"]
     shed = Span(f" -{group.shed}%" if group.shed else "", canvas.palette.unanswered, bold=True)
     time = _answer_time_span(canvas, group)
@@ -254,9 +255,11 @@ def _draw_group_row(canvas: Canvas, view: ShiftView, layout: MapLayout, group: G
     return Rect(left, rect.y, right - left, 1)
 
 
-def _compact_name(view: ShiftView, group: GroupView) -> str:
-    """Return the group's rate or, on a simple screen that has nothing to compare that with, its name."""
+def _compact_name(view: ShiftView, group: GroupView, width: int) -> str:
+    """Return the group's rate and name. A narrow row has the rate or, if nothing compares with that, the name."""
     rate = f"{_rate(group)}/s"
+    if width >= _WIDE_ROW and not (group.shed or group.workers):
+        return f"{rate} {_group_name(group)}"
     if not view.is_simple:
         return rate
     if not (view.has_forecast or view.shows(ScreenDetail.LOAD)):

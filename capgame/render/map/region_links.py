@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -85,7 +86,10 @@ def draw_link_labels(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink,
     rects = []
     brackets = place_links(layout, links).values()
     for bracket in brackets:
-        label = link_label(bracket.link, bracket.rect.width - 2)
+        link = bracket.link
+        if layout.has_link_in_gutter and link.is_cut and link.one_way_to is None:  # the wall above it says so
+            link = replace(link, is_cut=False)
+        label = link_label(link, bracket.rect.width - 2)
         x = bracket.left + (bracket.rect.width - text_width(label)) // 2
         colour = _label_colour(canvas, bracket.link)
         canvas.put(x, bracket.y, label, colour, canvas.background, bold=bracket.link.is_faulty)

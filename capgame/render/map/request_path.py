@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Rect, Span
+from capgame.render.map.layout import FEW_MACHINES
 from capgame.render.map.region_title import brief_region_name
 from capgame.render.state import RenderState
 from capgame.render.text import clip, clip_middle, first_that_fits, text_width
@@ -47,7 +48,8 @@ def draw_request_path(
     """Draw the request of the selected region, or of the one that fares worst. `columns` has each region's centre."""
     selected = _selected_region(view, state)
     path = path_to_show(view.paths, selected)
-    if area.height < 1:
+    is_uneventful = path is not None and path.outcome is Outcome.SERVED and len(view.nodes) <= FEW_MACHINES
+    if area.height < 1 or (is_uneventful and not selected):  # a small cluster's cards need the player's attention
         return
     if path is None:
         if selected and view.paths:

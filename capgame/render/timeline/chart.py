@@ -93,7 +93,8 @@ class _Chart:
     def share_rows(self, height: int) -> ChartRows:
         unplaced = len(split_bars(self._unplaced, LANES_MAX))
         wanted = [len(split_bars(bars, LANES_MAX)) for bars in self._bars_by_row]
-        return share_rows(height, unplaced, wanted, wants_legend=self._view.now >= 0)
+        is_empty = [row.outcomes is None and not row.crowd for row in self._view.rows]
+        return share_rows(height, unplaced, wanted, is_empty, wants_legend=self._view.now >= 0)
 
     def draw(self, canvas: Canvas, rows: range) -> DrawnChart:
         shares = self.share_rows(len(rows))
@@ -114,7 +115,9 @@ class _Chart:
         totals = [row.totals for row in self._view.rows]
         if shares.has_legend:
             canvas.put_spans(self._axis.left, y + 1, *outcome_legend(canvas, totals, canvas.width - self._axis.left))
-        legend = [] if shares.has_legend else outcome_legend(canvas, totals, self._axis.columns // 3)
+        legend: list[Span] = []
+        if not shares.has_legend and any(counts.failed or counts.wrong for counts in totals):  # it hides some times
+            legend = outcome_legend(canvas, totals, self._axis.columns // 3)
         self._draw_axis(canvas, y, () if shares.unplaced else self._unplaced, legend)
         return DrawnChart(tuple(drawn), y, shares.unplaced)
 

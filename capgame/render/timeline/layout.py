@@ -55,14 +55,19 @@ def fit_rows(view: TimelineView, height: int) -> TimelineView:
     return replace(view, rows=tuple(replace(row, faults=(*row.faults, *view.faults)) for row in rows), faults=())
 
 
-def share_rows(height: int, unplaced: int, wanted: Sequence[int], *, wants_legend: bool) -> ChartRows:
-    """`unplaced` and `wanted` are the lanes in which no faults would overlap: those of no region, and each region's."""
+def share_rows(
+    height: int, unplaced: int, wanted: Sequence[int], is_empty: Sequence[bool], *, wants_legend: bool
+) -> ChartRows:
+    """`unplaced` and `wanted` are the lanes in which no faults would overlap: those of no region, and each region's.
+
+    A region whose row `is_empty` gets its lanes last, because its faults cover nothing there.
+    """
     spare = height - len(wanted) - 1
     if spare < 0:
         return ChartRows(0, (0,) * len(wanted), has_axis=False, has_legend=False)
     needs = [unplaced, *wanted]
     granted = [0] * len(needs)
-    most_crowded = [0, *sorted(range(1, len(needs)), key=lambda index: -needs[index])]
+    most_crowded = [0, *sorted(range(1, len(needs)), key=lambda index: (is_empty[index - 1], -needs[index]))]
     may_have_legend = wants_legend and spare > 1  # the first fault would take a single row from it
     has_legend = False
     for lane in range(LANES_MAX):

@@ -56,16 +56,11 @@ def draw_load_lane(
 
 
 def _place_label(label: str, stretches: Sequence[range], taken: Set[int]) -> tuple[int, str] | None:
-    """Return the column and text for the first stretch that has room. After other text, a rate may lose its unit."""
+    """Return the column and text for the first stretch that has room."""
     for stretch in stretches:
         text = f" {label}" if stretch.start - 1 in taken else label
         if text_width(text) < len(stretch):
             return stretch.start, text
-    number = label.removesuffix("/s")
-    for text in (f" {number}", number):
-        for stretch in stretches:
-            if stretch.start - 1 in taken and text_width(text) <= len(stretch):
-                return stretch.start, text
     return None
 
 

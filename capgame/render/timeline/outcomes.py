@@ -26,6 +26,7 @@ from capgame.views.timeline.view import OutcomeCounts, count_outcomes
 
 class Shade(Enum):
     IDLE = auto()  # there was no request
+    QUIET = auto()  # the same, after served ones; their line goes on more thinly, because a gap looks like an outage
     SERVED = auto()
     LATE = auto()
     REFUSED = auto()
@@ -49,7 +50,11 @@ def outcome_cells(axis: TimeAxis, outcomes: OutcomeTimes, until: int) -> list[Ou
     starts = _column_starts(axis)[: axis.column(until) - axis.left + 1]
     if until >= axis.duration:  # the last column is only the end, so what comes after the shift goes in the one before
         starts = starts[:-1]
-    return list(map(_cell, count_outcomes(outcomes, starts)))
+    cells: list[OutcomeCell] = []
+    for cell in map(_cell, count_outcomes(outcomes, starts)):
+        is_quiet = cell.shade is Shade.IDLE and cells and cells[-1].shade in (Shade.SERVED, Shade.QUIET)
+        cells.append(OutcomeCell(Shade.QUIET) if is_quiet else cell)
+    return cells
 
 
 def draw_outcome_lane(canvas: Canvas, y: int, axis: TimeAxis, cells: Sequence[OutcomeCell]) -> None:
@@ -130,6 +135,8 @@ def _letters_on_cells(axis: TimeAxis, cells: Sequence[OutcomeCell], text: FaultT
 
 
 def _glyph(canvas: Canvas, cell: OutcomeCell) -> str:
+    if cell.shade is Shade.QUIET:
+        return "▁"
     if cell.shade is Shade.IDLE:
         return "▁" if canvas.mode.coloured else "·"
     if cell.shade in _FAILURES and not canvas.mode.coloured:
@@ -141,7 +148,7 @@ def _colour(palette: Palette, shade: Shade) -> str:
     match shade:
         case Shade.IDLE:
             return palette.faint
-        case Shade.SERVED:
+        case Shade.SERVED | Shade.QUIET:
             return palette.ok_fill
         case Shade.LATE:
             return palette.late_fill

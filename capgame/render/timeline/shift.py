@@ -55,6 +55,8 @@ def timeline_height(view: ShiftView, screen_height: int) -> int:
     if screen_height >= TALL_ROWS:
         wanted = _roomy_height(regions) + 1  # for faults that overlap, or that belong to no one region
         return min(wanted, least + (screen_height - MIN_HEIGHT) // 2)
+    if regions == 3 and view.has_forecast and all(len(region.nodes) == 1 for region in view.regions):
+        return _LOW_ROWS_MAX  # a single row of chips leaves room for lanes, which keep the faults off the crowds
     return max(least, _LOW_ROWS_MIN)
 
 

@@ -83,6 +83,8 @@ def _is_own_refusal(op: Operation, is_cut_off: bool) -> bool:
     """Return whether the node that was asked replied with an error about itself, or with any while it was cut off."""
     if op.completion is OK or op.node != op.asked:
         return False
+    if is_cut_off and reason_code(op.why) in (ReasonCode.CANNOT_REACH, ReasonCode.NO_ANSWER):
+        return True
     reason = as_reason(op.why)
     if reason is not None and reason.params.get("node", op.asked) != op.asked:
         return False
