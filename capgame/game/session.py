@@ -50,6 +50,7 @@ from capgame.game.settling import SettlePhase
 from capgame.game.shared_state import SharedState
 from capgame.i18n import tr
 from capgame.levels.level import Level, has_traffic
+from capgame.levels.nights import as_written
 from capgame.levels.paging import PageCall, page_calls
 from capgame.levels.sections.requests import ManualRequest, RequestValue
 from capgame.sim.clients import RequestClients
@@ -138,7 +139,8 @@ class Session:
             service.watch()
         self.shows_paths = self.has_simulated_nodes and has_traffic(self.level)
         # A fault on one message finds it with a tracer, which must know no more than it does in a headless run.
-        if self.shows_paths and not any(fault.takes_message for fault in self.level.faults):
+        # The faults of every cause count, or else the paths would tell which cause this night has.
+        if self.shows_paths and not any(fault.takes_message for fault in as_written(self.level).faults):
             for service in self.services:
                 service.recent_trace.start()
 

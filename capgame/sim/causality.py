@@ -127,6 +127,7 @@ class MessageTracer:
         self._listeners: dict[Listener, bool] = {}  # whether each is light
         self.collects_evidence = False
         self._light_since_us = self._timeline.now  # when the last listener that was not light left
+        self._released_us = -1  # when the last message was sent that `release` has unlinked
         shared = self._timeline.observer
         self._context = shared if isinstance(shared, CausalContext) else CausalContext(self._timeline)
         self._calls: dict[tuple[int, str], SentMessage] = {}  # by call id and target
@@ -235,12 +236,14 @@ class MessageTracer:
             listener(message)
 
     def _forget_old_messages(self) -> None:
-        """Limit the memory of a long trace. Whatever a paused node has yet to take or to answer stays."""
+        """Limit the memory of a long trace. What a paused node has yet to take or to answer stays until its release."""
         now = self._timeline.now
         oldest_us = now - self._memory_us
         paused = [name for name, machine in self._cluster.machines.items() if machine.paused]
 
         def is_needed(message: SentMessage) -> bool:
+            if self._light_since_us < message.sent_us <= self._released_us:
+                return False
             last_us = message.received[-1] if message.received else message.arrives_us
             return last_us > oldest_us or message.arrives_us > oldest_us or message.is_held or message.target in paused
 
@@ -259,6 +262,7 @@ class MessageTracer:
         for message in messages:
             if message.sent_us > self._light_since_us:
                 message.request = message.trigger = message.call = None
+                self._released_us = message.sent_us
 
 
 def trace_messages(cluster: Cluster, listener: Listener, *, is_light: bool = False) -> MessageTracer:

@@ -17,6 +17,7 @@ class LegKind(StrEnum):
     SILENCE = "silence"  # `source` waited in vain for the `missing` nodes, of which `target` is the first
     REFUSAL = "refusal"  # by `target`; it takes no time
     UNKNOWN = "unknown"  # until `target` replied to the customer; what it did meanwhile is hidden
+    SEVERAL = "several"  # the customer sent several messages, the last to `target`; what became of each is hidden
 
 
 @dataclass(frozen=True, slots=True)

@@ -188,6 +188,14 @@ def test_a_job_under_a_lock_has_its_steps_and_its_own_work_between_them():
     assert sum(leg.time_us for leg in legs) == op.ended - op.at
 
 
+def test_a_reply_that_is_on_its_way_when_the_customer_gives_up_is_no_silence():
+    workload = "{kind: lock, locks: 1, work: 100%, hold: 400ms}"
+    session = watched_until(row_level(workload=workload, deadline="1s", cluster="resource: [n5]"), 6)
+    given_up = [legs for group in ("glen", "cape") for op, legs in paths(session, group) if op.completion != "ok"]
+    assert any(legs[-1].kind is LegKind.TRIP for legs in given_up)
+    assert not any(leg.kind is LegKind.SILENCE for legs in given_up for leg in legs)  # the level has no fault
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("strategy", "workload"),

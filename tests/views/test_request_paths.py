@@ -110,6 +110,33 @@ def test_a_failed_request_does_not_point_at_an_undiscovered_fault():
     assert nodes_named(", unseen: 20s") <= {"n4", "n5"}
 
 
+def test_an_answered_request_does_not_point_at_an_undiscovered_slow_link():
+    def targets(options):
+        level = row_level(extra=f"faults: [{{at: 1s, link: bay <-> cape, delay: 50ms{options}}}]", deadline="1s")
+        return {leg.target for leg in view_at(level, 4).paths["cape"].legs}
+
+    assert "n1" in targets("")
+    assert targets(", unseen: 20s") <= {"n4", "n5"}
+
+
+def test_paths_do_not_tell_which_cause_the_night_has():
+    causes = """causes: {one: {was: "A lost answer."}, two: {was: "A crash."}}
+faults: [{at: 20s, lose: answer n1 -> client, if: one}, {at: 20s, crash: n2, if: two}]"""
+    kinds = {}
+    for seed in "AB":
+        session = Session(configure_run(row_level(extra=causes), seed=seed), watched=True)
+        run_stepped(session.advance(3 * S))
+        kinds[session.level.faults[0].word] = [leg.kind for leg in build_shift_view(session).paths["cape"].legs]
+    assert kinds["lose"] == kinds["crash"]
+
+
+def test_a_node_that_answered_each_try_for_a_lock_is_not_called_silent_in_fog():
+    workload = "{kind: lock, locks: 1, work: 100%, hold: 400ms}"
+    level = row_level(workload=workload, deadline="1s", cluster="resource: [n5]\n  fog: on\n  monitor: {}")
+    path = view_at(level, 6).paths["bay"]
+    assert [row.labels[0] for row in path.rows(3)] == [f"2,000 ms, last asked {path.legs[0].target}"]
+
+
 def test_a_region_out_of_sight_has_no_path():
     view = view_at(row_level(cluster="ops: bay", extra=f"{CUT}\nshow: {{far-side: off}}"), 3)
     assert "cape" not in view.paths

@@ -55,7 +55,8 @@ def _find_missed_promotion(
         at_us = max(fault.at_us + REACTION_US, console_opens_at(recording.session.level))
         backups = _backups_to_try(item, service, recording.session, primary, at_us)
         promotion = _best_promotion(item, backups, at_us, recording, budget) if at_us < fault.until_us else None
-        if promotion or (backups and is_stopped and fault.until_us >= recording.shift.stop):
+        is_gone = is_stopped and fault.until_us >= recording.session.duration  # unknown in a run that stopped early
+        if promotion or (backups and is_gone):
             return reasons.NoPromotion(primary, promotion)
     return None
 

@@ -22,7 +22,9 @@ def find_quorum(service: Service, state: ClusterState, op: Operation, server: st
     if quorum := ask(service.inspector.quorum, server, op):
         return quorum
     voters = state.nodes[server].voters
-    if not voters or not (service.config.strategy.leaderless or service.statuses()[server].leads):
+    if state.is_chain or not voters:
+        return None
+    if not (service.config.strategy.leaderless or service.statuses()[server].leads):
         return None
     f = READ if op.f in READ_OPERATIONS else WRITE
     waits = baseline_at_node(service, service.cluster.geography, server, f, server).agreement_us > 0

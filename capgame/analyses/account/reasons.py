@@ -135,6 +135,11 @@ class TooFar:
     def is_beyond_deadline(self) -> bool:
         return self.takes_us > self.deadline_us
 
+    @property
+    def has_main_hops(self) -> bool:
+        """Whether the known hops account for the time, allowing for a request that makes each of them twice."""
+        return 3 * sum(hop.round_trip_us for hop in self.hops) > self.takes_us
+
 
 @dataclass(frozen=True, slots=True)
 class Late:

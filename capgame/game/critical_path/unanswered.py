@@ -41,12 +41,22 @@ def _legs_of_questions(
     first = questions[0]
     asked = index.in_order(question.target for question in questions)
     replies = index.replies(questions)
+    heard = [reply.source for reply in replies if is_taken(reply, until_us)]
+    for peer in asked:
+        if peer not in heard and _is_under_way(peer, questions, replies, until_us):
+            return [Leg(LegKind.TRIP, source, peer, until_us - since_us)]
     is_answer_lost = any(reply.call is not None and reply.arrives_us <= until_us for reply in replies)
     if len(asked) == 1 and not is_answer_lost and _is_being_worked_on(index, first, until_us):
         trip = Leg(LegKind.TRIP, source, first.target, first.arrives_us - since_us)
         return [trip, *waiting_legs(index, first, until_us)]
-    heard = [reply.source for reply in replies if is_taken(reply, until_us)]
     return [_silence(index, source, questions, heard, until_us - since_us)]
+
+
+def _is_under_way(peer: str, questions: Sequence[SentMessage], replies: Sequence[SentMessage], until_us: int) -> bool:
+    """Return whether the first question to a peer, or the prompt reply to it, is still on its link at `until_us`."""
+    question = next(question for question in questions if question.target == peer)
+    prompt = [reply for reply in replies if reply.trigger is question]
+    return any(not message.dropped and message.arrives_us > until_us for message in (question, *prompt))
 
 
 def _is_being_worked_on(index: MessageIndex, message: SentMessage, until_us: int) -> bool:

@@ -15,14 +15,15 @@ def list_faults(run: ScoredRun) -> list[str]:
     """Return a line for every fault that began, oldest first."""
     result = run.result
     duration_us = run.level.duration_us
-    end_us = duration_us if result.stopped_us is None else result.stopped_us
     spans = played_spans(result.faults, build_topology(run.level), duration_us)
-    return [punctuate("{}: {}", _describe_period(span, end_us), span.label) for span in spans]
+    return [punctuate("{}: {}", _describe_period(span, duration_us, result.stopped_us), span.label) for span in spans]
 
 
-def _describe_period(span: FaultSpan, end_us: int) -> str:
+def _describe_period(span: FaultSpan, duration_us: int, stopped_us: int | None) -> str:
     start = format_clock(span.begins, tenths=False)
-    if span.ends is None or span.ends >= end_us:
+    if stopped_us is not None and (span.ends is None or span.ends >= stopped_us):
+        return tr("overview.to-the-stop", start=start)
+    if span.ends is None or span.ends >= duration_us:
         return tr("overview.to-the-end", start=start)
     end = format_clock(span.ends, tenths=False)
     return start if end == start else f"{start}–{end}"

@@ -152,7 +152,7 @@ def _describe_distance(reason: reasons.TooFar) -> str:
     """Name each round trip between regions, and compare the time that the requests took with their deadline."""
     hops = [_describe_hop(hop, reason) for hop in reason.hops]
     deadline = format_ms(reason.deadline_us)
-    if hops and reason.median_us is not None:
+    if reason.has_main_hops and reason.median_us is not None:
         return join_sentences(*hops, tr("account.late", time=format_ms(reason.median_us), deadline=deadline))
     operation = tr_term(READ if reason.is_read else WRITE)
     time = format_ms(reason.takes_us)

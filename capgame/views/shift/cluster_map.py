@@ -35,7 +35,8 @@ def region_views(session: Session, visibility: VisibilityFilter) -> tuple[Region
     claims = _cut_off_claims(session, regions, cuts) if cuts else {}
     main_nodes = [node for name, nodes in regions.items() if name not in claims for node in nodes]
     # If every node is on one side, the cut's label decides, as on the timeline.
-    labelled = set() if claims else _regions_labelled_cut_off(session, cuts)
+    separates_nodes = any(set(link) <= set(main_nodes) for cut in cuts for link in cut.blocked_links)
+    labelled = set() if claims or separates_nodes else _regions_labelled_cut_off(session, cuts)
     views = []
     for name, nodes in regions.items():
         if name in claims:

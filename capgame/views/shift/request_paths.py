@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from capgame.game.critical_path import critical_path
 from capgame.game.session import Session
 from capgame.values.legs import CUSTOMER, Leg, LegKind
+from capgame.values.sequential import COMPOSITE_OPERATIONS
 from capgame.views.request_path import Outcome, PathView
 from capgame.views.shift.request_samples import DecidedRequest, RequestSample
 from capgame.views.shift.view import GroupView, NodeView
@@ -49,17 +50,20 @@ def _visible_legs(session: Session, visibility: VisibilityFilter, request: Decid
     legs = critical_path(session.service, op, op.at + request.time_us)
     on_map = (CUSTOMER, *session.cluster.machines)  # a strategy may also wait for a monitor site
     is_on_map = all(leg.source in on_map and leg.target in on_map for leg in legs)
-    if legs and is_on_map and visibility.shows_legs(legs, is_answered=request.is_answered):
+    if legs and is_on_map and visibility.shows_legs(legs):
         return legs
     return _legs_known_to_customer(request)
 
 
 def _legs_known_to_customer(request: DecidedRequest) -> list[Leg]:
     """Return whom the customer asked last, and what came of it."""
-    node = request.operation.asked
+    op = request.operation
+    node = op.asked
     if node is None:
         return []
     if request.outcome is Outcome.UNANSWERED:
+        if op.attempts > 1 or op.f in COMPOSITE_OPERATIONS:  # the node may have answered, or had little of the time
+            return [Leg(LegKind.SEVERAL, CUSTOMER, node, request.time_us)]
         return [Leg(LegKind.SILENCE, CUSTOMER, node, request.time_us, missing=(node,))]
     legs = [Leg(LegKind.UNKNOWN, CUSTOMER, node, request.time_us)]
     if request.outcome is Outcome.REFUSED:

@@ -83,9 +83,9 @@ class VisibilityFilter:
             return False
         return not self.fog and not (flight.lost and (flight.source, flight.target) in self._hidden_cut_links)
 
-    def shows_legs(self, legs: Sequence[Leg], *, is_answered: bool) -> bool:
-        """Return whether the player may follow a request. The path of one that failed says as much as its error."""
-        if self.fog or (self.hides_reasons and not is_answered):
+    def shows_legs(self, legs: Sequence[Leg]) -> bool:
+        """Return whether the player may follow a request. Its path can point at a hidden fault, as its error can."""
+        if self.hides_reasons:
             return False
         return not any(leg.source in self.out_of_sight for leg in legs)
 

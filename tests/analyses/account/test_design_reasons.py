@@ -7,7 +7,7 @@ import pytest
 from capgame.analyses.account import reasons
 from capgame.levels.catalogue import find_level
 from capgame.views.account.items import describe_omitted, leading_items
-from tests.analyses.account.reading import checked_views
+from tests.analyses.account.reading import checked_views, items_of
 from tests.oracle.accounts import adds_up
 from tests.oracle.debriefs import check_account
 from tests.support.design_levels import row_of_towns, two_halls
@@ -43,6 +43,12 @@ THREE_COPIES = "is: quorum, n: 3, r: 2, w: 2, sloppy: off, timeout: 300ms"
 def test_late_answers_are_traced_across_the_regions(strategy, faults, deadline, legs):
     main, *_ = checked_views(row_of_towns(strategy, faults, deadline))
     assert main.why.startswith(f"{legs} Late answers typically took")
+
+
+def test_a_chain_is_not_said_to_need_a_majority():
+    main, *_ = checked_views(row_of_towns("is: chain", "", "150ms"))
+    assert "By distance alone" in main.why
+    assert "majority" not in main.why
 
 
 def test_distance_is_not_blamed_where_a_slow_link_took_most_of_the_time():
@@ -92,6 +98,12 @@ def test_a_promotion_that_saves_little_is_not_advised():
 def test_a_brief_outage_or_a_late_promotion_is_no_missing_promotion(fault, moves):
     views = checked_views(row_of_towns("is: primary-backup, primary: n2", fault), *moves)
     assert not any(isinstance(view.item.failover, reasons.NoPromotion) for view in views)
+
+
+def test_a_run_that_stopped_during_a_brief_outage_is_no_missing_promotion():
+    level = row_of_towns("is: primary-backup, primary: n2", "{at: 2s, for: 2s, crash: near}")
+    [main] = items_of(level, until_us=3_900_000)
+    assert main.item.failover is None
 
 
 def test_requests_that_met_no_leader_do_not_hide_the_distant_one():

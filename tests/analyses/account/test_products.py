@@ -80,9 +80,9 @@ def test_the_text_says_how_much_its_omitted_items_hold(capsys):
 
 
 def test_the_results_timeline_has_the_harm_of_every_product(result):
-    seconds = debrief_view(ScoredRun(find_level("opening-night"), result)).seconds
-    assert sum(second.refused + second.late for second in seconds) == 148
-    assert sum(second.wrong for second in seconds) == 13 + 20
+    rows = debrief_view(ScoredRun(find_level("opening-night"), result)).timeline.rows
+    assert sum(row.totals.refused + row.totals.late for row in rows) == 148
+    assert sum(row.totals.wrong for row in rows) == 13 + 20
 
 
 def test_diff_says_how_much_its_omitted_items_hold(tmp_path, capsys):

@@ -90,7 +90,7 @@ def test_a_fault_has_its_period_and_one_that_never_ends_says_so() -> None:
 
 
 def test_a_run_that_was_stopped_lists_only_the_faults_that_began() -> None:
-    assert periods(run_level(LEVEL, knobs=KNOBS, until_us=2_500_000)) == ["0:01–0:02", "0:02 to the end"]
+    assert periods(run_level(LEVEL, knobs=KNOBS, until_us=2_500_000)) == ["0:01–0:02", "0:02 until the run stopped"]
 
 
 def test_design_and_distances_in_words() -> None:
