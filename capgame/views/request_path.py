@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from capgame.i18n import tr, tr_reason, tr_term
 from capgame.values.legs import CUSTOMER, Leg, LegKind
+from capgame.values.sequential import READ, READ_OPERATIONS
 from capgame.values.units import MILLISECOND_US, format_bare_ms, format_ms
 from capgame.views.wording.operation_labels import operation_verb
 
@@ -71,7 +72,7 @@ class PathView:
     @property
     def request_labels(self) -> tuple[str, ...]:
         """Wordings of the kind of request, longest first."""
-        operation = operation_verb(self.operation)
+        operation = operation_verb(READ if self.operation in READ_OPERATIONS else self.operation)  # not "one list"
         if self.outcome is Outcome.LATE:  # the region's median may be in time, and would seem to disagree
             return tr("path.late-request", operation=operation), operation
         return tr("path.request", operation=operation), operation

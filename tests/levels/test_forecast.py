@@ -233,7 +233,7 @@ async def test_every_night_that_is_played_was_first_on_the_choice_page(tmp_path)
 
 def test_the_timeline_says_that_only_the_end_of_a_cut_is_unknown():
     text = screen(build_shift_view(run("closing-night", "primary-backup", "BORI6", 1)))
-    assert "╲n1 cut off →?" in text
+    assert "╲n1 cut off until ?" in text
 
 
 @pytest.mark.parametrize("hiding", ["", ", unseen: 20s"])

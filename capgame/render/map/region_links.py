@@ -87,9 +87,11 @@ def draw_link_labels(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink,
     brackets = place_links(layout, links).values()
     for bracket in brackets:
         link = bracket.link
-        if layout.has_link_in_gutter and link.is_cut and link.one_way_to is None:  # the wall above it says so
-            link = replace(link, is_cut=False)
-        label = link_label(link, bracket.rect.width - 2)
+        width = bracket.rect.width - 2
+        label = link_label(link, width)
+        is_under_wall = layout.has_link_in_gutter and link.is_cut and link.one_way_to is None
+        if is_under_wall and format_ms(link.round_trip_us) not in label:  # the wall shows the cut, but not the time
+            label = link_label(replace(link, is_cut=False), width)
         x = bracket.left + (bracket.rect.width - text_width(label)) // 2
         colour = _label_colour(canvas, bracket.link)
         canvas.put(x, bracket.y, label, colour, canvas.background, bold=bracket.link.is_faulty)

@@ -34,7 +34,6 @@ FAULT_GLYPHS = {
 }
 ENDLESS_GLYPH = "▸"
 END_GLYPH = "┤"  # where a fault ends while another goes on
-_OPEN_END = "→?"  # after the name of a fault whose end is not announced
 
 
 class FaultBar(NamedTuple):
@@ -96,7 +95,7 @@ def fault_bar(axis: TimeAxis, fault: TimelineFault, now: int, cursor_us: int, *,
     elif fault.has_begun:
         stop = bar_columns(axis, fault.begins.low, now).stop
     else:
-        names = (f"{brief} {_OPEN_END}", brief)
+        names = (tr("timeline.open-end", fault=brief), brief)
         stop = min(axis.right, first + 1 + text_width(names[0]))
     is_over = fault.has_begun and fault.ends is not None and fault.ends.high <= cursor_us < axis.duration
     return FaultBar(
