@@ -148,10 +148,8 @@ class PathView:
                 return tr("path.wait", time=time, node=leg.target), tr("path.wait-brief", time=time)
             case LegKind.RETRY:
                 return tr("path.retry", time=time, node=leg.target), tr("path.retry-brief", time=time)
-            case LegKind.UNKNOWN:
-                return (tr("path.unknown", time=time, node=leg.target),)
-            case LegKind.SEVERAL:
-                return (tr("path.several", time=time, node=leg.target),)
+            case LegKind.UNKNOWN | LegKind.SEVERAL:
+                return (tr(f"path.{leg.kind}", time=time, node=leg.target),)
 
 
 def path_to_show(paths: Mapping[str, PathView], selected_region: str = "") -> PathView | None:

@@ -9,6 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from capgame.render.map.layout import MapShape, PathRows, compute_layout, min_map_height, region_spans
+from capgame.render.map.region_title import brief_region_name
 from capgame.views.region_links import RegionLink
 
 
@@ -81,3 +82,8 @@ def test_on_a_large_screen_no_link_runs_through_a_third_node():
     (x0, y0), (x1, y1) = layout.centre("n1"), layout.centre("n3")
     line = {((x0 + (x1 - x0) * step // 200) // 2, (y0 + (y1 - y0) * step // 200) // 4) for step in range(200)}
     assert line.isdisjoint(cells(layout.chips["n2"]))
+
+
+def test_long_region_names_that_differ_at_the_end_stay_apart():
+    names = [brief_region_name(region, 10) for region in ("north-america-west", "north-america-east")]
+    assert names == ["NORTH…WEST", "NORTH…EAST"]

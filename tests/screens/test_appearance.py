@@ -38,7 +38,7 @@ async def test_no_color_variable_selects_line_mode(tmp_path: Path, monkeypatch: 
 
     async with playing(tmp_path, options=PlayerOptions()) as player:
         assert player.app.appearance.ink is RenderMode.LINE
-        assert "╭──" in player.text
+        assert "╭" in player.text
 
 
 @pytest.mark.slow

@@ -17,12 +17,14 @@ from tests.support.quotes import quote
 from tests.support.searches import LEVEL, LIBRARY
 from tests.support.workers import FakeWorker
 
+CUT_LABEL = "╲n3 cut off from n1 and n2"
+
 
 @pytest.mark.slow
 async def test_editor_shows_the_preview_and_reports_errors_while_typing(tmp_path: Path) -> None:
     async with writing(tmp_path) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
-        assert f"╱ {tr('faults.cut-tag')} " in player.text.split(tr("screens.what-happens"))[1]
+        assert CUT_LABEL in player.text.split(tr("screens.what-happens"))[1]
         row = editor(player).document.lines.index("    cut: n3 | n1 n2")
         editor(player).go_to(row + 1, len("    cut: n3") + 1)
         await player.type_text("3")
@@ -160,7 +162,7 @@ async def test_editor_works_by_mouse(tmp_path: Path) -> None:
     """Clicks go to a fault's line or an error, accept a completion and press a key hint."""
     async with writing(tmp_path) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
-        await player.click(f"╱ {tr('faults.cut-tag')} ")
+        await player.click(CUT_LABEL)
         assert editor(player).cursor_location[0] == editor(player).document.lines.index("  - at: 6s..11s")
         duration_row = editor(player).document.lines.index("duration: 60s")
         editor(player).go_to(duration_row + 1, len("duration: 60") + 1)

@@ -104,12 +104,12 @@ async def test_a_planned_move_is_left_out_and_the_label_says_so(stopped):
 
 async def test_a_promotion_looks_like_a_first_step_and_leaves_the_map_in_place(stopped):
     async with stopped("two-box-offices", "primary-backup", 5) as player:
-        corners = player.where("▗▄DOOR"), player.where("▝▀")
+        corners = player.where("▗▄DOOR"), player.where("⌂ 14/s")
         await press(player, "p", "2")
         for message_id in ("outlook.first-step-brief", "outlook.solved", "outlook.next", "preview.two-primaries"):
             assert quote(message_id) in player.text
         assert quote("aftermath.risk-missing", nodes="n2") in player.text
-        assert (player.where("▗▄DOOR"), player.where("▝▀")) == corners
+        assert (player.where("▗▄DOOR"), player.where("⌂ 14/s")) == corners
 
 
 @pytest.mark.parametrize("freezes", [True, False])

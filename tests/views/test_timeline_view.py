@@ -56,6 +56,7 @@ def test_a_request_is_filed_when_it_failed_or_its_deadline_passed():
         ("crash: leader", {"us": ["n1 down"]}),
         ("slow: n4 n5, factor: 2", {"eu": ["slow"]}),
         ("cut: us | eu", {"eu": ["cut off"]}),
+        ("cut: n1 -/> n4", {"us": ["n4 can't hear n1"], "eu": ["n4 can't hear n1"]}),
         ("cut: n2 | *", {"us": ["n2 cut off"]}),
         ("cut: n5 | n1 n2", {"eu": ["n5 cut off from n1 and n2"]}),
         ("cut: n1 | n2 n3 | n4 n5", {"us": ["n1, n2 and n3 cut off"], "eu": ["n4 and n5 cut off"]}),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from capgame.analyses.account import reasons
 from capgame.analyses.account.obstacles import STOPPED, ClusterState
@@ -33,8 +33,7 @@ def find_quorum(service: Service, state: ClusterState, op: Operation, server: st
 
 def replicas_in_reach(state: ClusterState, server: str, quorum: Quorum) -> list[str]:
     """Return those of a quorum's replicas that are running and linked to `server`, which may be one of them."""
-    running = [name for name in quorum.nodes if state.nodes[name].outage not in STOPPED]
-    return [name for name in running if not state.is_cut(server, name)]
+    return _in_reach(state, server, quorum.nodes)
 
 
 def small_quorum(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[reasons.Reason]:
@@ -50,6 +49,8 @@ def small_quorum(service: Service, state: ClusterState, op: Operation, node: str
         return
     if total == len(state.members):
         yield reasons.TooFewReplicas(node, len(in_reach), total, quorum.needed, quorum.name)
+        return
+    if len(_in_reach(state, node, state.members)) < quorum.needed:  # no other place for the copies would do
         return
     regions = service.cluster.geography.nodes
     lost = [name for name in quorum.nodes if name not in in_reach]
@@ -67,3 +68,8 @@ def slow_quorum(service: Service, state: ClusterState, op: Operation, server: st
     troubles = tuple((name, slowness) for name in in_reach if (slowness := state.nodes[name].slowness))
     if len(in_reach) - len(troubles) < quorum.needed <= len(in_reach):
         yield reasons.SlowQuorum((server,), troubles, quorum.needed)
+
+
+def _in_reach(state: ClusterState, server: str, names: Iterable[str]) -> list[str]:
+    running = [name for name in names if state.nodes[name].outage not in STOPPED]
+    return [name for name in running if not state.is_cut(server, name)]

@@ -41,7 +41,8 @@ def draw_border_labels(canvas: Canvas, layout: MapLayout) -> None:
     for gutter, target in _borders(layout):
         x, y = gutter.x + gutter.width // 2, min(gutter.bottom, layout.links.y) - 1
         columns = range(x - text_width(label) // 2, x + (text_width(label) + 1) // 2)
-        is_free = not any(canvas.char(column, y).isalnum() for column in columns)
+        covered = [canvas.char(column, y) for column in columns]
+        is_free = not any(glyph.isalnum() or glyph == "⌂" for glyph in covered)
         if is_free and canvas.click_target_at(x, y) == target:
             canvas.put(columns.start, y, label, canvas.palette.you, meta=target)
 

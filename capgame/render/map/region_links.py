@@ -15,12 +15,14 @@ from capgame.i18n import tr
 from capgame.render.canvas import Canvas, ClickTarget, Rect, Span, spans_width
 from capgame.render.map.layout import MapLayout
 from capgame.render.map.link_rows import arrange_links
+from capgame.render.map.region_title import clipped_id
 from capgame.render.text import first_that_fits, text_width
 from capgame.values.units import format_bare_ms, format_ms
 from capgame.views.region_links import RegionLink
 
 _MIN_OVERHANG = 4  # columns of a bracket under each of its regions, which leave room for its label
 _SHORT_OVERHANG = 2
+_LISTED_NAME_WIDTH = 10
 
 
 class Bracket(NamedTuple):
@@ -119,7 +121,7 @@ def _draw_listed_links(
     canvas: Canvas, layout: MapLayout, links: Sequence[RegionLink], brackets: Iterable[Bracket]
 ) -> list[Rect]:
     """List as many links as fit where the last row is free, as `BAY–CAPE 100 ms`. An ellipsis stands for the others."""
-    names = [name.upper() for name in layout.regions]
+    names = [clipped_id(name, _LISTED_NAME_WIDTH) for name in layout.regions]
     waiting = []
     for link in links:
         text = f" {names[link.ends[0]]}–{names[link.ends[1]]} {link_label(link, layout.width).strip()} "

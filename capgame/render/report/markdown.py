@@ -147,7 +147,8 @@ def _timeline_table(captured: CapturedRun) -> Iterator[str]:
         return
     yield from (_table_row(tr("pages.head-time"), tr("pages.head-what")), "|---:|---|")
     for at, text in shown[:MAX_TIMELINE_ROWS]:
-        yield _table_row(format_clock(at) if at <= end else tr("pages.after"), text)
+        is_after = at >= end  # the faults that never end are healed then, so that the replicas can settle
+        yield _table_row(tr("pages.after") if is_after else format_clock(at), text)
     if len(shown) > MAX_TIMELINE_ROWS:
         yield _table_row("", tr("pages.and-more", count=len(shown) - MAX_TIMELINE_ROWS))
 

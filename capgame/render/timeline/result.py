@@ -141,7 +141,9 @@ def _mark_items(canvas: Canvas, axis: TimeAxis, chart: DrawnChart, views: Sequen
         rows = (drawn.y for drawn in chart.rows if drawn.row.region in view.item.regions[:1])
         y = next(rows, chart.rows[-1].y)  # the last row may pool several regions
         wanted = axis.column(view.item.median_us)
-        free = [x for x in range(axis.left, axis.right) if taken[y].isdisjoint(range(x - 1, x + 2))]
+        earliest = axis.column(view.item.first_us)  # before that, it would seem to belong to other harm
+        free = [x for x in range(earliest, axis.right) if taken[y].isdisjoint(range(x - 1, x + 2))]
+        free = free or [x for x in range(axis.left, axis.right) if x not in taken[y]]
         if free:
             _, x = min((abs(column - wanted), column) for column in free)
             canvas.put(x, y, view.mark, palette.background, palette.text, bold=True)

@@ -2,12 +2,14 @@
 
 1. A fault on machines stands in the row of each region that has one of them.
 2. A cut in two stands in the rows of the side that the map marks as cut off, and a cut in more in those of every side.
-3. Any other fault on links stands in the rows of the shorter side of its target, or of the first.
+3. Any other fault on links stands in the rows of the shorter side of its target, or of both if they are
+   equally long.
 4. A fault has no place if its target is not known yet, as `leader` is before it begins, or if it is in no region.
 """
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 
 from capgame.i18n import join_names, region_name, tr
@@ -107,8 +109,13 @@ def _cut_place(region: str, names: Sequence[str], others: str, topology: Topolog
 
 
 def _link_end(cut: Cut) -> list[str]:
-    """Return the names at the end of a bad link or a one-way cut that tells it apart, and all those of a ring."""
+    """Return the names at the shortest ends of a bad link or a one-way cut, and all those of a ring."""
     sides = [[name.text for name in side] for side in cut_sides(cut)]
     if isinstance(cut, SymmetricCut | OneWayCut):
-        return min(sides, key=lambda side: (WILDCARD in side, len(side)))
+        shortest = min(map(_side_length, sides))
+        sides = [side for side in sides if _side_length(side) == shortest]
     return [name for side in sides for name in side]
+
+
+def _side_length(names: Sequence[str]) -> float:
+    return math.inf if WILDCARD in names else len(names)

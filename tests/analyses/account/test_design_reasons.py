@@ -63,6 +63,11 @@ def test_copies_that_share_a_lost_region_are_named(fault):
     assert main.why.startswith("These keys had 2 of their 3 copies in WEST, and a ")
 
 
+def test_copies_are_not_blamed_if_no_other_place_would_have_made_a_quorum():
+    main, *_ = checked_views(two_halls(THREE_COPIES.replace("r: 2, w: 2", "r: 3, w: 3"), "{at: 1s, cut: east | west}"))
+    assert "copies in WEST" not in main.text
+
+
 def test_copies_lost_in_different_regions_are_not_said_to_share_one():
     views = checked_views(two_halls(THREE_COPIES, "{at: 1s, crash: n2 n3}"))
     assert not any(isinstance(view.item.reason, reasons.CopiesTogether) for view in views)
