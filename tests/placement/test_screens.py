@@ -75,7 +75,7 @@ async def test_clicks_build_a_design_and_draw_a_fault(tmp_path):
         await player.click("♙ n1")
         await player.click("no machines")
         await click_button(player, "[put", 1)
-        await player.click("US cut off")
+        await player.click("cut off")
         assert tr("placement.side", number=1, machines=5) in player.text
         assert player.app.campaign.knobs("raft") == {"place": "asia:2 eu:2 us:1", "leader": "eu"}
 

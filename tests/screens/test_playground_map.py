@@ -34,8 +34,8 @@ async def next_screen(player: Player, before: object = None) -> PlaygroundScreen
     return player.app.screen
 
 
-async def begin(player: Player) -> PlaygroundScreen:
-    player.app.switch_screen(open_playground(player.app, SHORT))
+async def begin(player: Player, state: PlaygroundState = SHORT) -> PlaygroundScreen:
+    player.app.switch_screen(open_playground(player.app, state))
     return await next_screen(player)
 
 
@@ -87,7 +87,7 @@ async def test_eleven_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_pat
 
 async def test_clicks_cut_and_heal_the_border_and_a_link_and_crash_a_node(tmp_path):
     async with playing(tmp_path) as player:
-        screen = await begin(player)
+        screen = await begin(player, PlaygroundState(level_text_from_form({"machines": "2+1", "length": "8s"})))
         await player.click(tr("playground.border-label"))
         screen = await next_screen(player)
         assert active_faults(screen) == ["cut eu | us"]
@@ -96,15 +96,15 @@ async def test_clicks_cut_and_heal_the_border_and_a_link_and_crash_a_node(tmp_pa
         assert active_faults(screen) == []
 
         cells = ((x, y) for y in range(40) for x in range(120))
-        link = next(cell for cell in cells if screen.get_style_at(*cell).meta.get("hit") == ("link", "n4 | n5"))
+        link = next(cell for cell in cells if screen.get_style_at(*cell).meta.get("hit") == ("link", "n1 | n2"))
         await player.hover_at(link)
-        await player.until(lambda: quote("playground.would-cut", first="n4", second="n5") in player.text)
+        await player.until(lambda: quote("playground.would-cut", first="n1", second="n2") in player.text)
         await player.click_at(link)
         screen = await next_screen(player)
-        await player.click("♙ n2")
+        await player.click("♙ n3")
         await player.click(tr("playground.node-crash"))
         screen = await next_screen(player)
-        assert active_faults(screen) == ["cut n4 | n5", "crash n2"]
+        assert active_faults(screen) == ["cut n1 | n2", "crash n3"]
 
 
 async def test_node_menu_works_by_keys_and_keeps_the_clock_paused(tmp_path):

@@ -26,7 +26,7 @@ async def test_a_listed_detail_is_explained_and_one_key_shows_the_rest(tmp_path)
         await begin(player, PRICES.replace("show: {", "show: {details: [terms], "))
         assert tr("display.about-terms") in player.text
         assert tr("display.about-attention") not in player.text
-        hidden = ("ATTENTION", "PAGER", "committed", "KIWI", "#0 -1")
+        hidden = ("ATTENTION", "PAGER", "committed", "KIWI", "t1 #0")
         assert not any(word in player.text for word in hidden)
         await player.do("details")
         assert all(word in player.text for word in (*hidden, "$100"))

@@ -13,8 +13,8 @@ pytestmark = pytest.mark.slow
     ("name", "offer", "label"),
     [
         ("one-bad-port", "raft", "up to date  term 2"),
-        ("your-monitor-is-lying", "by-hand", "n3 has 0"),
-        ("the-last-seat", "escrow", "╱cut╱"),
+        ("your-monitor-is-lying", "by-hand", "n3 0 updates"),
+        ("the-last-seat", "escrow", "╲cut off"),
     ],
 )
 async def test_the_first_page_has_a_readable_label(tmp_path, name, offer, label):

@@ -16,8 +16,8 @@ from capgame.render.debrief.trade_off import table_row
 from capgame.strategies.cap import CapLabel
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
-from capgame.views.debrief.outcome import read_outcome
 from capgame.views.debrief.rows import play_row
+from capgame.views.timeline.finished import result_timeline
 from tests.analyses.account.reading import views_of
 from tests.support.debriefs import screen_text, words
 from tests.support.quotes import quote
@@ -28,7 +28,7 @@ from tests.support.two_regions import NODES_ONLY, small
 def test_the_picture_counts_the_requests_that_the_partition_cost():
     run = run_level(small(), strategy="raft", traced=False)
     result = run.result
-    failed = {region.name: region.failed for region in read_outcome(run.service).regions}
+    failed = {row.region: row.totals.failed for row in result_timeline(ScoredRun.of(run)).rows}
     assert failed == {"us": 0, "eu": result.uptime.refused + result.uptime.unanswered}
 
 

@@ -250,7 +250,8 @@ def _status_wordings(node: NodeView, word: str) -> list[str]:
     """Return the ways to show the node's status `word`, the most informative first."""
     wordings = [tr_term(word), tr_term(_SHORT_STATUS_WORDS.get(word, word))]
     if node.led_last:
-        wordings[:0] = tr("screens.leader-down"), f"{ROLE_GLYPHS['leader']} {tr_term(word)}"
+        crown = ROLE_GLYPHS["leader"]  # the glyph before the name says that it is down
+        wordings[:0] = tr("screens.leader-down"), f"{crown} {tr_term(word)}", crown
     if node.resync and word == _resync_label(node.resync):
         wordings.append(f"{node.resync.percent}%")
     if word == FaultKind.CLOCK and node.clock_known:

@@ -131,7 +131,7 @@ def _frame_data(view: ShiftView) -> dict[str, Any]:
         "headline": (view.headline.tag, view.headline.mood, view.headline.sentence),
         "knobs": [(knob.name, knob.value) for knob in view.knobs],
         "things": view.things,
-        "legend": [(span.text, span.fg) for span in legend],
+        "legend": [(f"{view.strategy}   ", PAGE_PALETTE.text), *((span.text, span.fg) for span in legend)],
         "tips": map_tips(view),
         "worst": worst.region if worst else "",
     }
