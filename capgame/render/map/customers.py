@@ -6,6 +6,7 @@ occurred gets at least one cell, because one wrong answer in a thousand is what 
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import NamedTuple
 
 from capgame.i18n import tr, tr_term
@@ -190,15 +191,16 @@ def _draw_compact_group(
 ) -> None:
     """Draw a group of customers in two rows: its name or rate with its answer time, and then the bar of its outcomes.
 
-    The counts of the outcomes go into the first row or, if some failed and that says more, on the bar.
+    The counts of the outcomes go into the first row. If the bar has more room for those of the failures, it gets them.
     """
     rect = layout.customers[group.region]
     free = _draw_group_row(canvas, view, layout, group)
     beside = _count_spans(canvas, group, free.width, simple=view.is_simple)
     if rect.height > 1:
         draw_outcome_bar(canvas, rect.x, rect.y + 1, rect.width, outcome_counts(group))
-        on_bar = [] if is_bar_taken else _failure_counts(canvas, view, group, rect.width)
-        if len(on_bar) > len(beside):
+        harms = replace(group, ok=0)  # across two colours, `5 ok 8 failed` is misread
+        on_bar = [] if is_bar_taken else _failure_counts(canvas, view, harms, rect.width)
+        if len(on_bar) > len(_count_spans(canvas, harms, free.width, simple=view.is_simple)):
             _write_on_bar(canvas, rect._replace(y=rect.y + 1), group, " " + "".join(span.text for span in on_bar))
             beside = []
     canvas.put_right(free.right - 1, rect.y, *beside)
@@ -287,6 +289,7 @@ def _count_spans(canvas: Canvas, group: GroupView, max_width: int, *, simple: bo
         (everything, "  "),
         (everything, " "),
         ((ok, failed, old, wrong), " "),
+        ((late, refused, unanswered, old, wrong), " "),
         ((failed, old, wrong), " "),
         ((failed, wrong), " "),
         ((wrong if wrong.number else failed,), " "),

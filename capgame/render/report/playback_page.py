@@ -110,6 +110,7 @@ def _product_data(service: Service, views: Sequence[ShiftView], result: RunResul
     product_result = next((product for product in result.products if product.name == service.name), result)
     return {
         "name": service.name,
+        "strategy": service.config.offer.name,
         "uptime": _budget_data(product_result.uptime),
         "truth": _budget_data(product_result.truth),
         "at": [view.now for view in views],
@@ -131,7 +132,7 @@ def _frame_data(view: ShiftView) -> dict[str, Any]:
         "headline": (view.headline.tag, view.headline.mood, view.headline.sentence),
         "knobs": [(knob.name, knob.value) for knob in view.knobs],
         "things": view.things,
-        "legend": [(f"{view.strategy}   ", PAGE_PALETTE.text), *((span.text, span.fg) for span in legend)],
+        "legend": [(span.text, span.fg) for span in legend],
         "tips": map_tips(view),
         "worst": worst.region if worst else "",
     }

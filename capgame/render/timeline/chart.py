@@ -102,7 +102,7 @@ class _Chart:
         if self._options.is_clickable:
             set_time_targets(canvas, self._axis, range(top, rows.stop - shares.has_legend))
         y = self._draw_fault_lanes(canvas, top, self._unplaced, shares.unplaced)
-        drawn = []
+        drawn: list[DrawnRow] = []
         for row, bars, lane_count in zip(self._view.rows, self._bars_by_row, shares.lanes, strict=True):
             if any(shares.lanes) and len(drawn) % 2 == 0:  # stripes show which region a lane belongs to
                 canvas.fill(0, y, canvas.width, lane_count + 1, canvas.palette.area)

@@ -43,6 +43,7 @@ function setUpDrawings() {
   ({ map, timeline } = narrow.matches ? product.narrow : product.wide);
   setUpMap(map);
   setUpTimeline(timeline);
+  $("strategy").textContent = product.strategy;
   $("marks").hidden = !map.shows_copies;
   $("drawings").style.setProperty("--all-rows", map.height + timeline.rows.length);
   flights = seenFlights(product.flights, speed, map);
