@@ -79,7 +79,7 @@ def test_a_majority_misses_updates_only_if_the_other_side_takes_writes(level, of
 @pytest.mark.parametrize(
     ("counts", "words"),
     [
-        ({"ok": 1, "refused": 2}, "1 ok  2 refused"),
+        ({"ok": 1, "refused": 2}, "2 refused"),
         ({"ok": 0, "late": 1, "refused": 2, "unanswered": 1}, "4 failed"),
         ({"ok": 100, "late": 1, "refused": 2, "unanswered": 1, "wrong": 1}, "4 failed 1 wrong"),
     ],

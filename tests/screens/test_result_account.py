@@ -150,7 +150,7 @@ async def test_exactly_the_shown_items_have_letters_on_the_timeline(tmp_path, si
 async def test_an_item_that_no_longer_fits_loses_its_letter(tmp_path):
     account = Account(tuple(failed_item(count) for count in (90, 70, 50, 30)))  # all at the same time
     view = debrief_view(ScoredRun(FIRST_CUT, idle_result()), account=account)
-    view = replace(view, items=tuple(replace(item, cause="a long cause " * 12) for item in view.items))
+    view = replace(view, items=tuple(replace(item, cause="a long cause " * 20) for item in view.items))
     async with playing(tmp_path, size=LARGE, home=True) as player:
         await player.app.push_screen(DebriefScreen(FixedAnalysis(view)))
         await player.painted()
