@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from contextlib import closing
-from dataclasses import replace
 from decimal import Decimal
 
 from capgame.analyses.stand_in import with_stand_in
@@ -11,7 +10,7 @@ from capgame.game.config import configure_run
 from capgame.game.session import Session
 from capgame.levels.forecast import as_announced
 from capgame.levels.level import Level
-from capgame.levels.nights import with_all_causes
+from capgame.levels.scenarios import force_cause
 from capgame.runtime.identity_cache import cached_by_identity
 
 
@@ -22,7 +21,7 @@ def possible_budgets(level: Level, night: str) -> list[list[tuple[Decimal, Decim
     cause_by_crowd = {cause.clients: cause for cause in known.causes}
     if len(cause_by_crowd) <= 1:
         return [_budgets(level, night)]
-    return [_budgets(replace(with_all_causes(level), causes=(cause,)), night) for cause in cause_by_crowd.values()]
+    return [_budgets(force_cause(level, cause.name), night) for cause in cause_by_crowd.values()]
 
 
 def _budgets(level: Level, night: str) -> list[tuple[Decimal, Decimal]]:

@@ -24,7 +24,8 @@ from capgame.game.runs import PlannedRun
 from capgame.levels.known_night import with_known_crowds
 from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
-from capgame.levels.nights import force_cause, freeze_night
+from capgame.levels.nights import freeze_night
+from capgame.levels.scenarios import force_cause
 from capgame.levels.sections.cluster import RateStep
 
 MAX_NIGHTS = 3  # each takes two runs

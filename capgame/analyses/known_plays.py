@@ -11,7 +11,7 @@ from capgame.errors import BadInput
 from capgame.game.config import find_offer
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
-from capgame.levels.nights import cause_for_seed, resolve_play
+from capgame.levels.nights import cause_for_seed, night_cause, resolve_play
 from capgame.levels.offer_names import offer_names_by_product
 from capgame.levels.reference_plays import (
     REFERENCE_PLAY,
@@ -58,4 +58,4 @@ def _is_guess(level: Level, play: Play, seed: str) -> bool:
     """Return whether a play shows how moves go wrong under another cause. If it does well tonight, that is luck."""
     if not level.causes or not play.moves or play in winning_plays(level):
         return False
-    return cause_for_seed(level, play.seed) != cause_for_seed(level, seed)
+    return cause_for_seed(level, play.seed) != night_cause(level, seed)

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, Unpack
 
 from capgame.game.headless import HeadlessRun, SessionOptions
+from capgame.game.results.schema import RunResult
 from capgame.game.runs import PlannedRun
+from capgame.game.scenarios import play_drill
 from capgame.i18n import tr
+from capgame.levels.sections.causes import IF_KEY
 from capgame.runtime.user_errors import print_notice
 from capgame.sim.nemesis.runner import NOBODY
 
@@ -37,6 +41,11 @@ def _play(
 ) -> HeadlessRun:
     if policy is None:
         return run.play(until_us=until_us, **options)
+    if run.is_whole_drill:
+        played = play_drill(
+            run.loaded_level, run.choices, lambda choices: _play(run.with_choices(choices), policy, until_us, **options)
+        )
+        return replace(played, result=replace(played.result, runbook=_moves_with_conditions(played.result)))
     from capgame.api.policy import load_policy, play_policy  # imported late: most runs have no policy
     from capgame.api.simulation import Simulation
 
@@ -52,3 +61,8 @@ def _play(
     simulation.advance(until_us)
     simulation.session.close()
     return run.with_choices(simulation.choices).play(until_us=until_us, **options)
+
+
+def _moves_with_conditions(drill: RunResult) -> tuple[str, ...]:
+    """Return the moves of each scenario as a runbook, so that the drill can be repeated without its policy."""
+    return tuple(f"{line} {IF_KEY} {scenario.cause}" for scenario in drill.scenarios for line in scenario.script)

@@ -16,6 +16,7 @@ from capgame.levels.layouts import with_layout
 from capgame.levels.level import Level, Product
 from capgame.levels.nights import draw_night
 from capgame.levels.placement import HEAD, PLACE, Placement, declared_knobs
+from capgame.levels.scenarios import force_cause
 from capgame.levels.sections.offers import Offer
 from capgame.sim.capacity import Capacity, service_time_us
 from capgame.sim.clients import ClientBehavior
@@ -162,17 +163,17 @@ def _build_capacity(level: Level) -> Capacity:
 
 
 def configure_run(
-    level: Level, *, offer: str = "", knobs: Mapping[str, str] | None = None, seed: str = ""
+    level: Level, *, offer: str = "", knobs: Mapping[str, str] | None = None, seed: str = "", cause: str = ""
 ) -> RunConfig:
     """Validate the user's choices and return the run's configuration. Raises BadInput.
 
     `offer` names an offer, or a strategy (meaning its first offer); empty means the level's first. `knobs` may only set
-    knobs that the level's plan lists. An empty `seed` means the level's own.
+    knobs that the level's plan lists. An empty `seed` means the level's own, and an empty `cause` that of the seed.
     """
     chosen = find_offer(level, offer)
     seed = seed or level.seed
     canonical_seed(seed, "seed")
-    level = draw_night(level, seed)
+    level = draw_night(force_cause(level, cause) if cause else level, seed)
     config = RunConfig(level, chosen, STRATEGIES[chosen.strategy], {}, seed)
     if level.placement is not None:
         return _configure_placement(config, knobs or {})

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Self, TypedDict, Unpack
 
-from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.operator.rules import check_move
 from capgame.game.results.builder import build_result
@@ -14,16 +13,12 @@ from capgame.game.results.schema import RunResult, worst_product_index
 from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.paging import page_times
 from capgame.levels.sections.plays import Play
+from capgame.levels.timed_moves import check_move_time, moves_on_night, parse_written_move
 from capgame.runtime import gc
 from capgame.sim.moves import Move
-from capgame.sim.moves.parser import parse_timed_move
 from capgame.sim.stepped import run_headless
-from capgame.values.page_instants import resolve_page_instant
-from capgame.values.units import format_duration
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,6 +58,7 @@ def run_level(
     strategy: str = "",
     knobs: Mapping[str, str] | None = None,
     seed: str = "",
+    cause: str = "",
     moves: Sequence[str] = (),
     until_us: int | None = None,
     keep_trace: bool = False,
@@ -78,8 +74,10 @@ def run_level(
 
     A run that stops at `until_us` is scored as if its faults ended there. This uses a second session, so that the first
     stays as it stopped.
+
+    This is one night, and so only one scenario of a drill. `PlannedRun.play` plays them all.
     """
-    config = configure_run(level, offer=strategy, knobs=knobs, seed=seed)
+    config = configure_run(level, offer=strategy, knobs=knobs, seed=seed, cause=cause)
     script = build_move_script(config, moves)
     session = Session(config, kernel=kernel, keep_trace=keep_trace, traced=traced)
     begun(session)
@@ -116,20 +114,22 @@ class RunChoices:
     seed: str = ""
     knobs: tuple[tuple[str, str], ...] = ()
     moves: tuple[str, ...] = ()
+    cause: str = field(default="", kw_only=True)  # a name for `force_cause`
 
     @classmethod
     def of_play(cls, play: Play) -> Self:
-        return cls(play.strategy, play.seed, play.knobs, play.moves)
+        return cls(play.strategy, play.seed, play.knobs, play.moves, cause=play.scenario)
 
     def config(self, level: Level) -> RunConfig:
         """Return the configuration for these choices. Raises BadInput if the level does not allow them."""
-        return configure_run(level, offer=self.offer, knobs=dict(self.knobs), seed=self.seed)
+        return configure_run(level, offer=self.offer, knobs=dict(self.knobs), seed=self.seed, cause=self.cause)
 
     def run(self, level: Level, **options: Unpack[RunOptions]) -> HeadlessRun:
         """Play the level with these choices. Raises BadInput if the level does not allow them."""
         try:
+            knobs = dict(self.knobs)
             return run_level(
-                level, strategy=self.offer, knobs=dict(self.knobs), seed=self.seed, moves=self.moves, **options
+                level, strategy=self.offer, knobs=knobs, seed=self.seed, cause=self.cause, moves=self.moves, **options
             )
         except Exception as error:
             note = ChoicesNote(repr(self))
@@ -168,19 +168,11 @@ async def finish_run(session: Session) -> RunResult:
 
 
 def build_move_script(config: RunConfig, moves: Sequence[str]) -> list[tuple[int, Move]]:
-    """Parse script lines into (time, move) pairs, earliest first.
+    """Parse script lines into (time, move) pairs, earliest first, without those whose `if` names other causes.
 
-    Raises BadInput if a move is not allowed, comes after the shift, or is timed from a page that does not ring that
-    night.
+    Raises BadInput if a move is not allowed, or if its time fails `check_move_time`.
     """
-    script = []
-    pages_at = page_times(config.level)
-    for text in moves:
-        move = parse_timed_move(resolve_page_instant(text, pages_at))
-        assert move.at is not None, "parse_timed_move requires a time"
-        check_move(config, move)
-        if move.at >= config.level.duration_us:
-            advice = tr("console.shift-lasts", duration_us=format_duration(config.level.duration_us))
-            raise BadInput(Problem("move", text, tr("console.within-shift"), advice))
-        script.append((move.at, move))
-    return sorted(script, key=lambda timed: timed[0])
+    for line in moves:
+        check_move(config, parse_written_move(config.level, line))
+        check_move_time(config.level, config.seed, line)
+    return [(move.at or 0, move) for move in moves_on_night(config.level, moves)]

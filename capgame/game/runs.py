@@ -14,9 +14,11 @@ from capgame.game.config import RunConfig
 from capgame.game.headless import HeadlessRun, RunChoices, RunOptions
 from capgame.game.placement import Design
 from capgame.game.results.schema import RunResult
+from capgame.game.scenarios import play_drill
 from capgame.i18n import LevelWords
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
+from capgame.levels.scenarios import force_cause, is_whole_drill
 
 
 @dataclass(frozen=True)
@@ -29,9 +31,14 @@ class PlannedRun:
     @cached_property
     def level(self) -> Level:
         """The level on this run's night, with the machines where the run has them."""
-        if self.loaded_level.placement is None:
+        if self.loaded_level.placement is None and not self.choices.cause:
             return draw_night(self.loaded_level, self.choices.seed)
         return self.config().level
+
+    @property
+    def is_whole_drill(self) -> bool:
+        """Whether it plays every scenario. Its `level` and `config` then have only the one that the seed selects."""
+        return is_whole_drill(self.loaded_level) and not self.choices.cause
 
     @cached_property
     def design(self) -> Design | None:
@@ -43,8 +50,14 @@ class PlannedRun:
         return self.choices.config(self.loaded_level)
 
     def play(self, **options: Unpack[RunOptions]) -> HeadlessRun:
-        """Play the run without a screen. Raises BadInput if the level does not allow the choices."""
-        return self.choices.run(self.loaded_level, **options)
+        """Play the run without a screen. Raises BadInput if the level does not allow the choices.
+
+        A whole drill applies the options to each scenario, and returns the session of the worst.
+        """
+        level = self.loaded_level
+        if self.is_whole_drill:
+            return play_drill(level, self.choices, lambda scenario: scenario.run(level, **options))
+        return self.choices.run(level, **options)
 
     def with_choices(self, choices: RunChoices) -> Self:
         """Return another run of the same level."""
@@ -53,10 +66,15 @@ class PlannedRun:
 
 @dataclass(frozen=True)
 class ScoredRun:
-    """A level and the result of one run of it."""
+    """A level and the result of one run of it. For a drill, all but `requested` is about the worst scenario."""
 
     loaded_level: Level  # as in `PlannedRun`
     result: RunResult
+
+    def __post_init__(self) -> None:
+        """Keep a cause that the seed doesn't imply, so that every other run of `loaded_level` has it too."""
+        if self.result.cause_forced or self.result.scenarios:
+            object.__setattr__(self, "loaded_level", force_cause(self.loaded_level, self.result.cause))
 
     @classmethod
     def of(cls, run: HeadlessRun) -> Self:
@@ -73,6 +91,15 @@ class ScoredRun:
         result = self.result
         choices = RunChoices(result.offer, result.seed, tuple(self.plan_knobs.items()), tuple(result.script))
         return PlannedRun(self.loaded_level, choices)
+
+    @property
+    def requested(self) -> PlannedRun:
+        """The run as a command or a replay states it: a whole drill with its runbook, or a night and its cause."""
+        level = replace(self.loaded_level, forced=None)
+        result = self.result
+        if result.scenarios:
+            return PlannedRun(level, replace(self.choices, moves=result.runbook))
+        return PlannedRun(level, replace(self.choices, cause=result.cause if result.cause_forced else ""))
 
     @property
     def choices(self) -> RunChoices:

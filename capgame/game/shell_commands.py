@@ -20,7 +20,7 @@ from capgame.values.units import format_duration
 
 def command_for_result(run: ScoredRun, level_arguments: Sequence[str] = ()) -> str:
     """Return the `capgame run ...` command for a result, omitting an offer or seed that is the level's default."""
-    command = command_for_planned_run(run.planned, level_arguments)
+    command = command_for_planned_run(run.requested, level_arguments)
     result = run.result
     return command if result.stopped_us is None else f"{command} --until {format_duration(result.stopped_us)}"
 
@@ -42,6 +42,8 @@ def command_for_planned_run(run: PlannedRun, level_arguments: Sequence[str] = ()
         argv += ["--strategy", choices.offer]
     if choices.seed not in ("", level.seed):
         argv += ["--seed", choices.seed]
+    if cause := choices.cause or (level.forced.name if level.forced else ""):
+        argv += ["--cause", cause]
     for knob, value in choices.knobs:
         argv += ["--knob", f"{knob}={value}"]
     for move in choices.moves:

@@ -24,12 +24,13 @@ from capgame.levels.schema.value_types import (
     ProseField,
     SeedField,
     SlugField,
+    SwitchField,
     choice_type,
     duration_type,
     integer_type,
 )
 from capgame.levels.schema.vocabulary import DEADLINE_OPERATIONS, DURATION_DEFAULT_US
-from capgame.levels.sections.causes import RootCause, name_causes
+from capgame.levels.sections.causes import RootCause, Scenario, name_causes
 from capgame.levels.sections.cluster import ClusterSpec, RegionSpec
 from capgame.levels.sections.display import DisplaySpec
 from capgame.levels.sections.faults import read_fault
@@ -110,7 +111,7 @@ class Hazards:
     "Level",
     "capgame id title act number teaches story cluster offers workload deadline_us duration_us seed causes faults"
     " pages requests moves plan_knobs score products plays lesson hints debrief show chair cause written hash "
-    "source path shipped campaign warnings forecast branch units placement",
+    "source path shipped campaign warnings forecast branch units placement drill",
 )
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Level:
@@ -303,7 +304,9 @@ class Level:
         FileKey("unit", tr_lazy("unit.key"), takes="`room`, `{one: loaf, many: loaves}`", hashed=False),
     ] = ()
     placement: PlacementRules | None = None  # from `plan.place`; in a run's level, `cluster` has that run's layout
+    drill: Annotated[SwitchField, FileKey("drill", tr_lazy("drill.key"))] = False
     hazards: Hazards = field(default=Hazards(), metadata=UNSTORED)
+    forced: Scenario | None = field(default=None, metadata=UNSTORED)  # it replaces the one that a seed selects
 
     @classmethod
     def of_file(cls, **keys: Any) -> Self:

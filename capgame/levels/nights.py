@@ -12,7 +12,7 @@ from capgame.levels.level import AllCausesScript, Level
 from capgame.levels.sections.causes import RootCause
 from capgame.levels.sections.plays import Play, moves_for_cause
 from capgame.levels.sections.rules import ScriptedPage
-from capgame.sim.nemesis.faults import draw_faults, draw_start_time, reset_variation
+from capgame.sim.nemesis.faults import Fault, draw_faults, draw_start_time, reset_variation
 from capgame.sim.nemesis.variation import StartTime
 from capgame.sim.rng import RandomStreams, random_below
 from capgame.values.seed import canonical_seed
@@ -24,14 +24,25 @@ def draw_night(level: Level, seed: str = "") -> Level:
     if not varies_by_night(level):
         return level
     level = with_all_causes(level)
-    faults = draw_faults(level.faults, streams)
+    cause = night_cause(level, seed) if level.causes else None
+    faults = _with_scenario_target(level, draw_faults(level.faults, streams), cause)
     pages = list(level.pages)
     for index, page in enumerate(level.pages):
         if page.when is not None:
             pages[index] = replace(page, at=draw_start_time(page.when, faults, streams, f"night/page {index + 1}"))
     drawn = replace(level, faults=faults, pages=tuple(pages))
     drawn = _time_refunds(drawn, lambda when, key: draw_start_time(when, faults, streams, f"night/refunds {key}"))
-    return _apply_cause(drawn, cause_for_seed(level, seed)) if level.causes else drawn
+    return drawn if cause is None else _apply_cause(drawn, cause)
+
+
+def _with_scenario_target(level: Level, faults: tuple[Fault, ...], cause: RootCause | None) -> tuple[Fault, ...]:
+    """Replace the drawn alternative of a fault, if the scenario decides it."""
+    if level.drill and cause is not None:  # its causes are named after the alternatives
+        return tuple(replace(fault, target=cause.name) if fault.alternatives else fault for fault in faults)
+    if level.forced is None or level.forced.fault is None:
+        return faults
+    index = level.forced.fault
+    return (*faults[:index], replace(faults[index], target=level.forced.target), *faults[index + 1 :])
 
 
 def varies_by_night(level: Level) -> bool:
@@ -43,7 +54,7 @@ def varies_by_night(level: Level) -> bool:
 
 def hides_cause(level: Level) -> bool:
     """Return whether the night's cause is for the player to find, so that a retry gets another night."""
-    return bool(level.causes) and not level.forecast
+    return bool(level.causes) and not (level.forecast or level.drill)
 
 
 def as_written(level: Level) -> Level:
@@ -74,7 +85,7 @@ def freeze_night(level: Level) -> Level:
     pages = tuple(replace(page, when=None, causes=()) for page in level.pages)
     if window := level.moves.refund_window:
         level = replace(level, moves=replace(level.moves, refund_window=replace(window, opens=None, closes=None)))
-    return replace(level, faults=faults, pages=pages, causes=(), written=None)
+    return replace(level, faults=faults, pages=pages, causes=(), written=None, drill=False, forced=None)
 
 
 NIGHT_SEEDS = tuple(f"{letter}{digit}" for letter in "ABCDEFGHJKMNPQRSTVWXYZ" for digit in range(10))
@@ -95,22 +106,27 @@ def seeds_with_cause(level: Level, cause: str) -> Iterator[str]:
     )
 
 
-def force_cause(level: Level, cause: str) -> Level:
-    """Return the level with only this cause, so that every seed selects it."""
-    return draw_night(replace(level, causes=tuple(candidate for candidate in level.causes if candidate.name == cause)))
+def night_cause(level: Level, seed: str = "") -> RootCause:
+    """Return the cause of a night: the forced one, or else that of its seed. The level must have causes."""
+    if level.forced is None:
+        return cause_for_seed(level, seed)
+    return next(cause for cause in level.causes if cause.name == level.forced.cause)
 
 
 def resolve_play(level: Level, play: Play, seed: str = "") -> Play:
     """Return the play with its seed set and only the offer, knobs and moves that apply to that night's cause.
 
-    Without `seed`, use the play's own seed, or one that selects the play's `cause`.
+    Without `seed`, use the play's own seed, or one that selects the play's `cause`. In a drill the moves keep their
+    conditions, and `cause` selects a scenario without changing the seed.
     """
+    if level.drill:
+        return replace(play, seed=seed or play.seed, scenario=play.cause)
     if not level.causes:
         return replace(play, seed=seed or play.seed)
     needs_other_seed = play.cause and not play.seed and play.cause != level.causes[0].name
     seed = seed or (next(seeds_with_cause(level, play.cause)) if needs_other_seed else play.seed)
     all_moves = play.written or play.moves
-    cause = cause_for_seed(level, seed).name
+    cause = night_cause(level, seed).name
     offer = dict(play.offers_by_cause).get(cause, play.strategy)
     knobs = dict(play.knobs_by_cause).get(cause, play.knobs)
     moves = moves_for_cause(all_moves, cause)
@@ -132,7 +148,7 @@ def _apply_cause(level: Level, cause: RootCause) -> Level:
         level,
         cause=cause.name,
         written=AllCausesScript(level.faults, level.pages, level.cluster.regions),
-        faults=tuple(fault for fault in level.faults if cause.name in (fault.causes or (cause.name,))),
+        faults=tuple(fault for fault in level.faults if fault.occurs_under(cause.name)),
         pages=tuple(page for page in level.pages if cause.name in (page.causes or (cause.name,))),
         cluster=replace(level.cluster, regions=regions),
     )

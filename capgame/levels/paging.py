@@ -14,6 +14,7 @@ from dataclasses import dataclass, field
 
 from capgame.levels.level import Level
 from capgame.levels.nights import with_all_causes
+from capgame.runtime.identity_cache import cached_by_identity
 from capgame.sim.nemesis.descriptions import fault_pager_text
 from capgame.sim.nemesis.faults import Fault
 
@@ -67,6 +68,7 @@ def fault_page_time(fault: Fault) -> int | None:
     return fault.at + (fault.page_us or PAGE_DELAY_US) if fault.say or not fault.unseen_us else None
 
 
+@cached_by_identity
 def page_times(level: Level) -> tuple[int, ...]:
     """Return the times of the night's pages in microseconds, silent ones too. `page 1 + 4s` counts from the first."""
     return tuple(page.at for page in _page_calls(level, level.faults))
@@ -93,6 +95,11 @@ def _hidden_periods(level: Level) -> Iterator[tuple[int, int]]:
 
 
 def console_opens_at(level: Level) -> int:
-    """Return when the console starts to accept moves: at the first page with `from: page`, otherwise at 0."""
+    """Return when the console starts to accept moves: at the first page with `from: page`, otherwise at 0.
+
+    In a drill's scenario without a page, nobody is ever called.
+    """
     times = page_times(level) if level.moves.from_page else ()
-    return times[0] if times else 0
+    if times:
+        return times[0]
+    return level.duration_us if level.drill else 0

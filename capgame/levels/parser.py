@@ -8,9 +8,11 @@ from capgame.errors import BadInput, Problem
 from capgame.levels.hashing import compute_level_hash
 from capgame.levels.hazards import find_hazards
 from capgame.levels.level import PRODUCTS_KEY, Level
-from capgame.levels.nights import draw_night, force_cause, resolve_play
+from capgame.levels.nights import draw_night, resolve_play
+from capgame.levels.scenarios import nights_by_scenario
 from capgame.levels.spellings import describe_as_written, normalize_level
 from capgame.levels.validation.cross_checks import check_third_stars
+from capgame.levels.validation.drills import complete_drill
 from capgame.levels.validation.endings import check_endings
 from capgame.levels.validation.message_faults import check_message_faults
 from capgame.levels.validation.nouns import check_nouns
@@ -54,7 +56,7 @@ def _parse_document(document: YamlDocument, data: bytes, name: str) -> tuple[Lev
 def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:
     check_excluded_keys(tree, name)
     level = read_products(tree, name) if PRODUCTS_KEY in tree else validate_level(tree, name)
-    level = replace(level, source=decode_text(data), path=name)
+    level = replace(complete_drill(level, tree, name), source=decode_text(data), path=name)
     level = draw_night(replace(level, hash=compute_level_hash(level)))
     _check_whole_level(level, tree, name)
     plays = tuple(resolve_play(level, play) for play in level.plays)
@@ -89,5 +91,5 @@ def _check_own_plays(level: Level, tree: YamlMapping, name: str) -> None:
 
 
 def _check_size_of_each_cause(level: Level, tree: YamlMapping, name: str) -> None:
-    for variant in [force_cause(level, cause.name) for cause in level.causes] or [level]:
+    for variant in nights_by_scenario(level).values():
         check_run_size(variant, tree, name)

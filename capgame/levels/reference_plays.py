@@ -14,7 +14,8 @@ def par_moves(level: Level) -> int | None:
     play = next((play for play in level.plays if play.name == REFERENCE_PLAY), None)
     if play is None:
         return None
-    return max((len(moves_for_cause(play.written, cause.name)) for cause in level.causes), default=len(play.moves))
+    moves = play.written or play.moves
+    return max((len(moves_for_cause(moves, cause.name)) for cause in level.causes), default=len(moves))
 
 
 _BEST_LOSING_RESULT = {"outcome": "lost", "stars": 0, "score": 499}

@@ -4,9 +4,10 @@ from capgame.analyses.plays import CLOSE_POINTS
 from capgame.analyses.reruns.trials import run_play
 from capgame.authoring.lint.variations import reference_play
 from capgame.levels.loader import load_text
-from capgame.levels.nights import draw_night, force_cause
+from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import best_play_name, named_best_plays, offer_of_play
+from capgame.levels.scenarios import force_cause
 from capgame.levels.yaml.layout import read_layout
 from capgame.levels.yaml.writer import format_flow
 from capgame.values.page_instants import parse_leading_instant

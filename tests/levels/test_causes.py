@@ -13,8 +13,9 @@ from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_file, load_text
-from capgame.levels.nights import NIGHT_SEEDS, draw_night, force_cause, resolve_play, seeds_with_cause
+from capgame.levels.nights import NIGHT_SEEDS, draw_night, resolve_play, seeds_with_cause
 from capgame.levels.paging import page_calls
+from capgame.levels.scenarios import force_cause
 from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.runtime.pools.base import InlinePool
 from capgame.views.briefing.contract import contract_view
@@ -75,7 +76,7 @@ def test_hash_covers_the_rules_of_a_cause_but_not_its_prose():
         ("page 2 + 2s", "page 3 + 2s", r"plays\[2\].moves\[2\]"),
         ("cause: cut,", "cause: cut, seed: ELK,", quote("cli.with", other="`seed`").pattern),
         ("{south: 1/s}", "{west: 1/s}", is_not("west", "loader.a-region-with-customers").pattern),
-        ("  dead: {was: n1 was dead.}\n", "", quote("loader.some-causes", causes_max=8).pattern),
+        ("  dead: {was: n1 was dead.}\n", "", quote("loader.some-causes", causes_max=12).pattern),
     ],
 )
 def test_invalid_cause_is_reported_at_its_key(old, new, expected):

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.levels.catalogue import find_edition, find_level
-from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_calls
+from capgame.levels.scenarios import force_cause
 from capgame.levels.sections.rules import ScriptedPage
 
 FIRST_CUT = find_level("first-cut")

@@ -9,8 +9,8 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.forecast import BEFORE_SHIFT, forecast_at
 from capgame.levels.loader import load_text
-from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_calls
+from capgame.levels.scenarios import force_cause
 from capgame.views.forecast.builder import forecast_view
 
 S = 1_000_000

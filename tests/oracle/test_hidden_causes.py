@@ -11,7 +11,7 @@ from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.levels.nights import force_cause
+from capgame.levels.scenarios import force_cause
 from capgame.sim.moves.validation import enumerate_moves
 from capgame.sim.stepped import run_stepped
 from capgame.views.preview.dispatch import preview_move

@@ -14,8 +14,8 @@ from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.levels.nights import force_cause
 from capgame.levels.offer_names import offer_names_by_product
+from capgame.levels.scenarios import force_cause
 from capgame.strategies.knob import FailureMode
 from capgame.tui.briefing.contract import correctness_allowance
 from capgame.views.briefing.chooser import LevelExperience

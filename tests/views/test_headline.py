@@ -23,8 +23,8 @@ from capgame.i18n import tr, tr_reason, tr_term
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_times
+from capgame.levels.scenarios import force_cause
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.autopause import groups_below_half
 from capgame.views.claims import Culprit, Diverged, RequestsFailing

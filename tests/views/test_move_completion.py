@@ -8,7 +8,7 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.levels.nights import force_cause
+from capgame.levels.scenarios import force_cause
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import level, run_until
 from tests.support.quotes import QuotableText, Quote, quote

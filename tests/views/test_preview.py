@@ -12,8 +12,8 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_times
+from capgame.levels.scenarios import force_cause
 from capgame.sim.moves import Move
 from capgame.sim.moves.validation import suggest_arguments
 from capgame.strategies import STRATEGIES

@@ -12,7 +12,7 @@ from capgame.game.session import Session
 from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.levels.nights import force_cause
+from capgame.levels.scenarios import force_cause
 from capgame.sim.stepped import run_stepped
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.losses import describe_projected_losses

@@ -13,8 +13,9 @@ from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_bytes
-from capgame.levels.nights import draw_night, force_cause
+from capgame.levels.nights import draw_night
 from capgame.levels.paging import may_hide_fault, page_calls, page_times
+from capgame.levels.scenarios import force_cause
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.stepping import _has_visible_event

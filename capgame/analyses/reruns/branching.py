@@ -49,21 +49,29 @@ class ActiveTrial:
 
 
 def run_trials(
-    level: Level, trials: Mapping[RunChoices, bool], claimed: Mapping[RunChoices, Iterable[str]]
+    level: Level,
+    trials: Mapping[RunChoices, bool],
+    claimed: Mapping[RunChoices, Iterable[str]],
+    *,
+    traced: bool = False,
 ) -> OutcomeDict:
-    """Run trials with the same offer, knobs and seed. A trial mapped to False may stop early as `LOST_EARLY`.
+    """Run trials with the same offer, knobs, seed and cause. A trial mapped to False may stop early as `LOST_EARLY`.
 
     The results don't keep their lists of wrong answers, refusals and seconds.
     """
     first = next(iter(trials))
     config = first.config(level)
     started = [_start_trial(config, trial, run_to_end, claimed.get(trial, ())) for trial, run_to_end in trials.items()]
-    traced = any(word in claim for trial in trials for claim in claimed.get(trial, ()) for word in TRACE_WORDS)
+    traced = traced or needs_trace(trials, claimed)
     outcomes: OutcomeDict = {}
     for group in [started] if can_fork() else [[run] for run in started]:
         with _recording_crash(level, group, outcomes):
             _run_in_new_session(config, group, outcomes, traced=traced)
     return outcomes
+
+
+def needs_trace(trials: Iterable[RunChoices], claimed: Mapping[RunChoices, Iterable[str]]) -> bool:
+    return any(word in claim for trial in trials for claim in claimed.get(trial, ()) for word in TRACE_WORDS)
 
 
 @gc.gc_paused()  # until the session is garbage, so that one collection visits it instead of three

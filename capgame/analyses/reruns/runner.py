@@ -1,8 +1,8 @@
 """Runs trials, in this process or on a pool.
 
-Trials with the same offer, seed and knobs form one task, so that `branching` simulates their common prefix once. Large
-groups are split to keep all workers busy. A task receives the level as text, and checks each run against the claims of
-every play that is identical to it.
+Trials with the same offer, seed, cause and knobs form one task, so that `branching` simulates their common prefix once.
+Large groups are split to keep all workers busy. A task receives the level as text, and checks each run against the
+claims of every play that is identical to it.
 """
 
 from __future__ import annotations
@@ -14,10 +14,12 @@ from functools import partial
 from itertools import islice
 
 from capgame.analyses.reruns.branching import run_trials
+from capgame.analyses.reruns.drills import run_drill_trials
 from capgame.analyses.reruns.outcome import OutcomeDict, TrialOutcomes
 from capgame.analyses.reruns.trials import claims_by_trial, trial_on_night
 from capgame.game.crashes import RunCrash
 from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.runtime.pools.base import InlinePool, Pool
@@ -91,10 +93,10 @@ def submit_trials(
 
 
 def _group_by_setting(trials: Mapping[RunChoices, bool], per_task: int) -> Iterator[dict[RunChoices, bool]]:
-    """Group trials by offer, seed and knobs, splitting groups larger than `per_task`."""
+    """Group trials by offer, seed, cause and knobs, splitting groups larger than `per_task`."""
     groups: dict[tuple[object, ...], dict[RunChoices, bool]] = {}
     for trial, run_to_end in trials.items():
-        groups.setdefault((trial.offer, trial.seed, trial.knobs), {})[trial] = run_to_end
+        groups.setdefault((trial.offer, trial.seed, trial.cause, trial.knobs), {})[trial] = run_to_end
     for group in groups.values():
         parts = -(-len(group) // per_task)
         for part in range(parts):  # interleaved, so that the parts take about equally long
@@ -107,4 +109,5 @@ def _run_task(source: str, name: str, trials: dict[RunChoices, bool]) -> Outcome
     from capgame.checkers.registers import sequential  # noqa: F401
 
     level = load_text(source, name)
-    return run_trials(level, trials, claims_by_trial(level))
+    run = run_drill_trials if PlannedRun(level, next(iter(trials))).is_whole_drill else run_trials
+    return run(level, trials, claims_by_trial(level))

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from capgame.errors import BadInput
 from capgame.game.config import find_offer
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun, RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.levels.expectations import ClaimFailed
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
-from capgame.levels.sections.plays import Play, moves_for_cause
-from capgame.sim.moves.parser import parse_timed_move
-from capgame.values.page_instants import resolve_page_instant
+from capgame.levels.scenarios import force_cause
+from capgame.levels.sections.plays import Play
+from capgame.levels.timed_moves import moves_on_night
 
 
 def make_trial(level: Level, *, offer: str = "", seed: str = "", knobs: Mapping[str, str] | None = None) -> RunChoices:
@@ -27,15 +26,7 @@ def make_trial(level: Level, *, offer: str = "", seed: str = "", knobs: Mapping[
 def trial_of_play(level: Level, play: Play) -> RunChoices:
     """Return the trial that is identical to a play."""
     bare = make_trial(level, offer=play.strategy, seed=play.seed, knobs=dict(play.knobs))
-    return RunChoices(
-        bare.offer, bare.seed, bare.knobs, resolve_and_sort_moves(play.moves, page_times(draw_night(level, bare.seed)))
-    )
-
-
-def resolve_and_sort_moves(moves: Iterable[str], pages: Sequence[int]) -> tuple[str, ...]:
-    """Resolve page-relative times against `pages`, and sort the moves by time, keeping the order of ties."""
-    timed = [parse_timed_move(resolve_page_instant(text, pages)) for text in moves]
-    return tuple(move.line for move in sorted(timed, key=lambda move: move.at or 0))
+    return trial_on_night(level, replace(bare, moves=play.moves, cause=play.scenario))
 
 
 def claims_by_trial(level: Level) -> dict[RunChoices, dict[str, None]]:
@@ -56,18 +47,15 @@ class PlayOutcome:
 
 def run_play(level: Level, play: Play) -> PlayOutcome:
     """Run a play to its end and check its claims. Raises BadInput if the play is invalid for the level."""
-    claims = ExpectationChecker(play.expect, page_times(draw_night(level, play.seed)))
-    run = RunChoices.of_play(play).run(level, hooks=list(claims.hooks()))
+    planned = PlannedRun(level, RunChoices.of_play(play))
+    claims = ExpectationChecker(play.expect, page_times(planned.level))
+    run = planned.play(hooks=list(claims.hooks()))
     return PlayOutcome(run, tuple(claims.failed(run.result)))
 
 
 def trial_on_night(level: Level, choices: RunChoices) -> RunChoices:
-    """Resolve the moves' times. A move whose page does not ring that night, or that comes too late, is not made."""
-    night = draw_night(level, choices.seed)
-    pages = page_times(night)
-    moves: list[str] = []
-    for text in moves_for_cause(choices.moves, night.cause):
-        with suppress(BadInput):
-            moves += resolve_and_sort_moves([text], pages)
-    in_time = (text for text in moves if (parse_timed_move(text).at or 0) < level.duration_us)
-    return replace(choices, moves=resolve_and_sort_moves(in_time, pages))
+    """Resolve the moves' times, as `moves_on_night` does. Those of a whole drill are resolved in each scenario."""
+    if PlannedRun(level, choices).is_whole_drill:
+        return choices
+    night = draw_night(force_cause(level, choices.cause) if choices.cause else level, choices.seed)
+    return replace(choices, moves=tuple(move.line for move in moves_on_night(night, choices.moves)))

@@ -49,9 +49,10 @@ from capgame.i18n import join_with_and, tr, tr_lazy
 from capgame.levels.editing.found_plays import found_play_names
 from capgame.levels.forecast import BEFORE_SHIFT, forecast_at, reveals_night
 from capgame.levels.level import Level
-from capgame.levels.nights import cause_for_seed, draw_night, force_cause, seeds_with_cause
+from capgame.levels.nights import cause_for_seed, draw_night, seeds_with_cause
 from capgame.levels.paging import page_calls, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.levels.scenarios import force_cause
 from capgame.levels.sections.plays import Play
 from capgame.levels.yaml.writer import format_flow
 from capgame.sim.moves import VERBS, parse_move

@@ -35,6 +35,7 @@ from capgame.game.scoring.meters import OperationCounts
 from capgame.game.scoring.refusals import group_refusals
 from capgame.game.service import Service
 from capgame.game.session import Session
+from capgame.levels.scenarios import cause_name, is_cause_forced
 from capgame.sim.moves import MoveStatus
 from capgame.values.units import SECOND_US, WHOLE_PPM
 
@@ -83,6 +84,8 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
         ledger=worst.ledger,
         takeovers=list_takeovers(judged, service, min(until, session.duration)),
         latency=worst.latency,
+        cause=cause_name(session.level, session.config.seed),
+        cause_forced=is_cause_forced(session.level, session.config.seed),
         outcomes=worst.outcomes,
         faults=tuple(
             played_fault(session, active) for active in session.nemesis.begun if session.should_report(active)

@@ -245,14 +245,14 @@ class ProductResult:
     "Result",
     "format rules level seed offer strategy knobs moves outcome stars score products uptime truth contracts "
     "counts anomalies refusals timeline digest history_digest digests events virtual_s "
-    "uncharged waived ledger takeovers latency",
+    "uncharged waived ledger takeovers latency cause cause_forced runbook scenarios",
 )
 @dataclass(frozen=True, slots=True)
 class RunResult:
     """The result of a run.
 
     With several products, the scores and anomalies are those of the worst product, and `products` lists them all. With
-    one product, `products` is empty.
+    one product, `products` is empty. A drill's result is likewise that of its worst scenario, which `cause` names.
     """
 
     format: str
@@ -284,6 +284,10 @@ class RunResult:
     ledger: LedgerTotals = field(default=LedgerTotals(), kw_only=True)
     takeovers: tuple[Takeover, ...] = field(default=(), kw_only=True)
     latency: LatencyResult = field(default_factory=LatencyResult, kw_only=True)
+    cause: str = field(default="", kw_only=True)  # see `scenarios.cause_name`
+    cause_forced: bool = field(default=False, kw_only=True)  # see `is_cause_forced`; such a run is never a score
+    runbook: tuple[str, ...] = field(default=(), kw_only=True)  # a drill's moves, with their pages and conditions
+    scenarios: tuple[RunResult, ...] = field(default=(), kw_only=True)  # of a drill: each one as if run alone
     outcomes: Mapping[str, OutcomeTimes] = field(  # by region with clients
         default_factory=dict, kw_only=True, compare=False, repr=False, metadata=UNSTORED
     )
@@ -339,7 +343,7 @@ def strip_details(result: RunResult) -> RunResult:
     """Return the result without its long lists, to save memory when keeping many."""
     return replace(
         result, products=(), anomalies=(), refusals=(), timeline=(), digests=(), outcomes={}, faults=(),
-        declined_failovers=(),
+        declined_failovers=(), scenarios=tuple(map(strip_details, result.scenarios)),
     )  # fmt: skip
 
 

@@ -19,7 +19,8 @@ from capgame.levels.hashing import compute_level_hash
 from capgame.levels.hazards import find_hazards
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.levels.nights import as_written, draw_night, force_cause, varies_by_night
+from capgame.levels.nights import as_written, draw_night, varies_by_night
+from capgame.levels.scenarios import nights_by_scenario
 from capgame.levels.schema.declared_names import DeclaredNames, collect_names
 from capgame.levels.schema.keys import FileKey
 from capgame.levels.sections.requests import ManualRequest
@@ -148,8 +149,7 @@ class LevelDraft:
 
 
 def _takes_too_long(level: Level) -> bool:
-    variants = [force_cause(level, cause.name) for cause in level.causes] or [level]
-    return any(estimate_events(variant) > EVENTS_MAX for variant in variants)
+    return any(estimate_events(night) > EVENTS_MAX for night in nights_by_scenario(level).values())
 
 
 def _count_nodes(value: Any) -> int:

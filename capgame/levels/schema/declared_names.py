@@ -16,7 +16,9 @@ from capgame.levels.schema.suggestions import suggest_known_key
 from capgame.levels.schema.vocabulary import DURATION_DEFAULT_US, SWITCH_SPELLINGS
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence
 from capgame.sim.moves import VERBS
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.sim.nemesis.partitions.topology import Topology
+from capgame.sim.nemesis.variation import ALTERNATIVE_SEPARATOR
 from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob
@@ -75,7 +77,7 @@ def collect_names(tree: YamlMapping, others: Iterable[YamlMapping] = ()) -> Decl
         planned=_collect_knobs(tree, "plan"),
         duration_us=_duration_or_none(_as_string(tree["duration"])) if "duration" in tree else DURATION_DEFAULT_US,
         directory=any(map(_can_store_leases, others)),
-        causes=tuple(map(str, _as_mapping(tree.get("causes")))),
+        causes=_collect_causes(tree),
         workload=_as_string(_as_mapping(tree.get("workload")).get("kind")),
         placement=PlacementRules(layout) if has_placement(tree) else None,
     )
@@ -103,6 +105,16 @@ def _words(node: YamlNode | None) -> list[str]:
     if isinstance(node, YamlSequence):
         return [word for item in node for word in _words(item)]
     return _as_string(node).replace(",", " ").split()
+
+
+def _collect_causes(tree: YamlMapping) -> tuple[str, ...]:
+    """Return the names of the causes. In a drill without any, they are the alternatives of a fault."""
+    drill = _as_string(tree.get("drill"))
+    faults = tree.get("faults")
+    if "causes" in tree or SWITCH_SPELLINGS.get(drill, drill) != "on" or not isinstance(faults, YamlSequence):
+        return tuple(map(str, _as_mapping(tree.get("causes"))))
+    targets = (_as_string(node) for fault in faults for key, node in _as_mapping(fault).items() if key in FAULTS)
+    return next((tuple(parts) for parts in map(ALTERNATIVE_SEPARATOR.split, targets) if len(parts) > 1), ())
 
 
 def _collect_offers(tree: YamlMapping) -> dict[str, str]:

@@ -399,3 +399,13 @@ def _list_advice(node: YamlNode, loc: KeyPath) -> str:
         items = [str(node)] if loc[-1] in _LISTS_OF_SENTENCES else node.replace(",", " ").split()
         return tr("loader.write", example=format_flow(items))
     return tr("loader.list-advice")
+
+
+def raise_at_keys(findings: Iterable[tuple[KeyPath, Problem]], tree: YamlMapping, name: str) -> None:
+    """Raise BadInput with each problem at its key in the file `name`, if there is any."""
+    problems = []
+    for path, problem in findings:
+        named = replace(problem, thing=format_key_path(path))
+        problems.append(locate_problem(node_at(tree, path).mark, named, name)[1])
+    if problems:
+        raise BadInput(*problems)

@@ -22,7 +22,7 @@ from capgame.levels.sections.cluster import RateStep, read_client_rates
 from capgame.values.wire import wire
 
 IF_KEY, OR_KEYWORD = "if", "or"
-CAUSES_MAX = 8
+CAUSES_MAX = 12
 
 ClientRatesField = Annotated[tuple[RateStep, ...], ValueType(read_client_rates, stepped_schema(RATE_SCHEMA))]
 ClientGroupField = Annotated[
@@ -57,6 +57,16 @@ class RootCause:
     name: str = ""
 
 
+@dataclass(frozen=True, slots=True)
+class Scenario:
+    """A cause, one alternative of a fault, or both. `levels/scenarios.py` lists those of a level."""
+
+    name: str
+    cause: str
+    fault: int | None = None  # the index, among the faults of all causes, of the one that hits `target`
+    target: str = ""
+
+
 def name_causes(found: dict[str, RootCause]) -> tuple[RootCause, ...]:
     """Store each cause's name in it. Rejects too few or too many causes, and names that cannot be used in `if`."""
     if not 2 <= len(found) <= CAUSES_MAX:
@@ -88,4 +98,9 @@ def read_cause(text: str, names: DeclaredNames) -> str:
 
 def read_cause_condition(text: str, names: DeclaredNames) -> tuple[str, ...]:
     """Parse the value of `if`, such as `dead or slow`, into cause names."""
-    return tuple(read_cause(name.strip(), names) for name in text.split(f" {OR_KEYWORD} "))
+    return tuple(read_cause(name, names) for name in split_causes(text))
+
+
+def split_causes(condition: str) -> list[str]:
+    """Return the names in `dead or slow`. A name has spaces if it is a fault's target, such as `n1 n2`."""
+    return [name.strip() for name in condition.split(f" {OR_KEYWORD} ")]

@@ -6,7 +6,7 @@ move can be limited to some root causes: `page 1 + 2s restart n1 if dead`.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
@@ -25,7 +25,7 @@ from capgame.levels.schema.value_types import (
     read_choice,
     scalar_type_with_names,
 )
-from capgame.levels.sections.causes import IF_KEY, read_cause, read_cause_condition
+from capgame.levels.sections.causes import IF_KEY, read_cause, read_cause_condition, split_causes
 from capgame.levels.sections.offers import check_knobs, knob_values_schema, sorted_knob_texts
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, make_scalar
 from capgame.sim.moves import LegalMoves, Move
@@ -36,7 +36,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import parse_knob
 from capgame.values.page_instants import resolve_page_instant
 from capgame.values.units import format_duration
-from capgame.values.wire import wire
+from capgame.values.wire import UNSTORED, wire
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -228,6 +228,7 @@ class Play:
         ValueType(read_knobs_by_cause, knobs_by_cause_schema),
         FileKey("knobs-by-cause", tr_lazy("forecast.knobs-by-cause-key"), takes="`{rush: {r: 1}}`"),
     ] = ()
+    scenario: str = field(default="", metadata=UNSTORED)  # `cause` in a drill, where it doesn't select a seed
 
 
 def split_cause_condition(move: str) -> tuple[str, str]:
@@ -238,4 +239,5 @@ def split_cause_condition(move: str) -> tuple[str, str]:
 
 def moves_for_cause(moves: tuple[str, ...], cause: str) -> tuple[str, ...]:
     """Return the moves that apply under this cause, without their `if`."""
-    return tuple(text for text, causes in map(split_cause_condition, moves) if not causes or cause in causes.split())
+    conditional = map(split_cause_condition, moves)
+    return tuple(text for text, condition in conditional if not condition or cause in split_causes(condition))

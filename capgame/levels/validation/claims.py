@@ -14,6 +14,7 @@ from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
 from capgame.levels.expectations import Expectation
 from capgame.levels.level import Level, checks_split_brain
+from capgame.levels.scenarios import is_whole_drill
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.sections.plays import read_claim
 from capgame.levels.validation.unused_keys import possible_anomalies
@@ -33,12 +34,20 @@ def check_claims(level: Level, texts: Iterable[str], rings: Sequence[int], thing
     problems: list[Problem] = []
     for text in texts:
         try:
+            if refusals := list(check_claim_scenario(level, text)):
+                raise BadInput(*refusals)
             read_claim(resolve_page_instant(text, rings, thing), _declared_names(level))
             problems += check_claim_names(level, text)
         except BadInput as error:
             problems += error.problems
     if problems:
         raise BadInput(*(replace(problem, thing=problem.thing or thing) for problem in problems))
+
+
+def check_claim_scenario(level: Level, text: str) -> Iterator[Problem]:
+    """Yield a problem if a claim is about a moment, and the run has one in each scenario of a drill."""
+    if is_whole_drill(level) and Expectation.parse(text, None).at is not None:
+        yield Problem("", text, tr("drill.a-claim-on-result"), tr("drill.timed-claim-advice"))
 
 
 def check_claim_names(level: Level, text: str) -> Iterator[Problem]:

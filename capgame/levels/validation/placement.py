@@ -22,7 +22,7 @@ from capgame.levels.placement import (
 )
 from capgame.levels.reference_plays import offer_of_play
 from capgame.levels.schema.declared_names import has_placement
-from capgame.levels.schema.diagnostics import KeyPath, format_key_path, locate_problem, node_at
+from capgame.levels.schema.diagnostics import KeyPath, node_at, raise_at_keys
 from capgame.levels.sections.offers import Offer
 from capgame.levels.sections.plays import Play
 from capgame.levels.yaml.tree import YamlMapping
@@ -45,7 +45,7 @@ def check_excluded_keys(tree: YamlMapping, name: str) -> None:
     cluster = tree.get("cluster")
     if isinstance(cluster, YamlMapping):
         paths += [("cluster", key) for key in EXCLUDED_CLUSTER_KEYS if cluster.get(key)]
-    _raise_if_any([(path, _excluded()) for path in paths], tree, name)
+    raise_at_keys([(path, _excluded()) for path in paths], tree, name)
 
 
 def check_placement(level: Level, tree: YamlMapping, name: str) -> None:
@@ -55,7 +55,7 @@ def check_placement(level: Level, tree: YamlMapping, name: str) -> None:
     findings = [*_check_cluster(level, level.placement), *_check_faults(level)]
     for offer in level.offers:
         findings += _check_offer(level, level.placement, offer)
-    _raise_if_any(findings, tree, name)
+    raise_at_keys(findings, tree, name)
 
 
 def check_play_placements(level: Level, plays: tuple[Play, ...], tree: YamlMapping, name: str) -> None:
@@ -74,7 +74,7 @@ def check_play_placements(level: Level, plays: tuple[Play, ...], tree: YamlMappi
             path = ("plays", index, "knobs-by-cause", cause) if is_listed else ("plays", index, "knobs")
             offer = next(offer for offer in level.offers if offer.name == (offer_names.get(cause) or default_offer))
             findings += _check_design(rules, offer, dict(knobs), path)
-    _raise_if_any(list(dict.fromkeys(findings)), tree, name)
+    raise_at_keys(list(dict.fromkeys(findings)), tree, name)
 
 
 def _check_design(rules: PlacementRules, offer: Offer, knobs: Mapping[str, str], path: KeyPath) -> Iterator[_Finding]:
@@ -148,12 +148,3 @@ def _excluded() -> Problem:
 def _named_node(level: Level, node: str) -> Problem:
     advice = tr("placement.name-region", region=level.cluster.region_of(node))
     return Problem("", node, tr("placement.not-a-node"), advice)
-
-
-def _raise_if_any(findings: list[_Finding], tree: YamlMapping, name: str) -> None:
-    problems = []
-    for path, problem in findings:
-        named = replace(problem, thing=format_key_path(path))
-        problems.append(locate_problem(node_at(tree, path).mark, named, name)[1])
-    if problems:
-        raise BadInput(*problems)

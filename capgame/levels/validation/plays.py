@@ -8,12 +8,14 @@ from dataclasses import replace
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.nights import draw_night, force_cause, resolve_play
+from capgame.levels.nights import draw_night, resolve_play
 from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.levels.scenarios import force_cause
 from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.sections.plays import Play, moves_for_cause
-from capgame.levels.validation.claims import check_claim_names
+from capgame.levels.timed_moves import check_move_time
+from capgame.levels.validation.claims import check_claim_names, check_claim_scenario
 from capgame.levels.validation.placement import check_play_placements
 from capgame.levels.yaml.tree import YamlMapping
 from capgame.values.page_instants import parse_leading_instant, starts_with_page_instant
@@ -26,14 +28,15 @@ def check_plays(level: Level, plays: tuple[Play, ...], tree: YamlMapping, name: 
     `tree` and `name` belong to the file that contains the plays.
     """
     check_play_placements(level, plays, tree, name)
+    check = _check_drill_play if level.drill else _check_play
     problems = []
     for index, play in enumerate(plays):
-        if play.cause and play.seed:
+        if play.cause and play.seed and not level.drill:
             conflict = Problem(
                 f"plays[{index}].cause", play.cause, tr("cli.with", other="`seed`"), tr("loader.seed-has-cause")
             )
             problems.append(locate_problem(node_at(tree, ("plays", index, "cause")).mark, conflict, name)[1])
-        for key, item_index, problem in dict.fromkeys(_check_play(level, play)):
+        for key, item_index, problem in dict.fromkeys(check(level, play)):
             mark = node_at(tree, ("plays", index, key, item_index)).mark
             path = f"plays[{index}].{key}[{item_index}]"
             problems.append(locate_problem(mark, replace(problem, thing=path), name)[1])
@@ -55,6 +58,21 @@ def _check_play(level: Level, play: Play) -> Iterator[tuple[str, int, Problem]]:
         yield from (("expect", index, problem) for problem in check_claim_names(level, claim))
     for cause in other_causes:
         yield from _check_page_relative_times(draw_night(force_cause(level, cause), seed), play, ())
+
+
+def _check_drill_play(level: Level, play: Play) -> Iterator[tuple[str, int, Problem]]:
+    """Yield like `_check_play`. A move needs its page in only one of the scenarios."""
+    night = draw_night(force_cause(level, play.cause) if play.cause else level, play.seed)
+    for index, move in enumerate(play.moves):
+        try:
+            check_move_time(night, play.seed, move)
+        except BadInput as error:
+            yield from (("moves", index, problem) for problem in error.problems)
+    for index, claim in enumerate(play.expect):
+        problems = (*check_claim_names(level, claim), *check_claim_scenario(night, claim))
+        yield from (("expect", index, problem) for problem in problems)
+    if play.cause:
+        yield from _check_page_relative_times(night, replace(play, moves=()), play.expect)
 
 
 def _check_page_relative_times(level: Level, play: Play, claims: tuple[str, ...]) -> Iterator[tuple[str, int, Problem]]:

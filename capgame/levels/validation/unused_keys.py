@@ -16,9 +16,10 @@ from capgame.errors import Notice, Problem, list_choices
 from capgame.i18n import join_names, tr
 from capgame.levels.forecast import covers_a_fault
 from capgame.levels.level import Level, Product
-from capgame.levels.nights import as_written, force_cause
+from capgame.levels.nights import as_written
 from capgame.levels.paging import page_times
 from capgame.levels.placement import declared_knobs
+from capgame.levels.scenarios import nights_by_scenario
 from capgame.levels.schema.diagnostics import KeyPath, format_key_path
 from capgame.levels.schema.vocabulary import TOLD_KEYS
 from capgame.levels.sections.display import WORKLOADS_BY_VALUE_LABEL
@@ -104,7 +105,7 @@ def _unused_in_forecast(level: Level) -> Iterator[UnusedKey]:
     }
     if not (level.forecast or told):
         return
-    nights = [force_cause(level, cause.name) for cause in level.causes] or [level]
+    nights = nights_by_scenario(level).values()
     page_count = max(len(page_times(night)) for night in nights)
     for path, page in told.items():
         if page > page_count:

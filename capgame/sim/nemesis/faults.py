@@ -112,6 +112,14 @@ class Fault:
         """Return a numeric option in the unit of its `OptionKind`, or 0 if it is not set."""
         return int(self.option(name, 0))
 
+    def occurs_under(self, cause: str) -> bool:
+        return not self.causes or cause in self.causes
+
+    @property
+    def alternatives(self) -> tuple[str, ...]:
+        """The targets of `crash: n1 or n2`; none if it has only one."""
+        return self.chance.targets if self.chance else ()
+
     @property
     def spec(self) -> FaultSpec:
         """The entry of its kind in `FAULTS`."""

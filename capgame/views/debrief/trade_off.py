@@ -15,7 +15,7 @@ from capgame.game.runs import PlannedRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, punctuate, tr, tr_prose
 from capgame.levels.level import Level
-from capgame.levels.nights import cause_for_seed
+from capgame.levels.nights import night_cause
 from capgame.records.best_known import Distinction
 from capgame.records.save_entries import RecentRun
 from capgame.records.share_text import format_outcome
@@ -155,7 +155,7 @@ class TradeOffView:
         level = self.level
         if not self.yours.stars or len(level.stars_on_any_night) <= 2:
             return ""
-        cause = cause_for_seed(level, self.yours.choices.seed)
+        cause = night_cause(level, self.yours.choices.seed)
         (score,) = level.third_stars([cause.name])
         *others, last = (str(other) for other in level.stars_on_any_night[1:] if other != score)
         needed = tr("tradeoff.or", first=join_names(others, ""), last=last) if others else last

@@ -26,7 +26,7 @@ from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import punctuate, tr, tr_prose, tr_term
 from capgame.levels.campaign import position_label
 from capgame.levels.level import Level
-from capgame.levels.nights import cause_for_seed
+from capgame.levels.nights import night_cause
 from capgame.levels.offer_names import display_order, offer_names_by_product
 from capgame.levels.sections.offers import Offer
 from capgame.values.units import WHOLE_PPM
@@ -242,7 +242,7 @@ def debrief_view(
         offers=offers,
         hints=tuple(map(tr_prose, level.hints)),
         achievements=achievements,
-        cause=tr_prose(cause_for_seed(level, result.seed).was) if level.causes else "",
+        cause=tr_prose(night_cause(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
         rewound=went_back,
     )

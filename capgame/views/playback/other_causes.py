@@ -7,7 +7,8 @@ from capgame.analyses.reruns.crashes import reporting_crash
 from capgame.analyses.reruns.steps import Steps
 from capgame.game.runs import ScoredRun
 from capgame.i18n import punctuate, tr_prose
-from capgame.levels.nights import cause_for_seed, force_cause
+from capgame.levels.nights import night_cause
+from capgame.levels.scenarios import force_cause
 from capgame.views.account.items import count_harm, with_product
 from capgame.views.debrief.other_causes import CauseOutcome
 
@@ -18,7 +19,7 @@ def rerun_with_each_cause(scored: ScoredRun) -> Steps[tuple[CauseOutcome, ...]]:
     The moves keep their times, because the player could not have told the causes apart.
     """
     level = scored.loaded_level
-    tonight = cause_for_seed(level, scored.result.seed)
+    tonight = night_cause(level, scored.result.seed)
     choices = scored.choices
     outcomes = []
     for cause in (tonight, *(other for other in level.causes if other != tonight)):
