@@ -59,6 +59,7 @@ class OutcomeCache:
             [
                 trial.offer,
                 trial.seed,
+                trial.cause,
                 trial.knobs,
                 trial.moves,
                 [*claimed.get(trial, ())],
@@ -85,8 +86,8 @@ class OutcomeCache:
             return
         with suppress(OSError):
             self._file(level).touch()  # postpones its expiry
-        for offer, seed, knobs, moves, claims, result, failed in json.loads(text):
-            trial = RunChoices(offer, seed, tuple((name, value) for name, value in knobs), tuple(moves))
+        for offer, seed, cause, knobs, moves, claims, result, failed in json.loads(text):
+            trial = RunChoices(offer, seed, tuple((name, value) for name, value in knobs), tuple(moves), cause=cause)
             summary = None if result is None else from_json(RunResult, result)
             yield trial, claims, TrialOutcome(summary, tuple(ClaimFailed(expected, got) for expected, got in failed))
 

@@ -11,6 +11,7 @@ import pytest
 from capgame.analyses.reruns.outcome import LOST_EARLY, TrialOutcome
 from capgame.analyses.reruns.trials import make_trial, trial_of_play
 from capgame.authoring.lint.outcome_cache import OutcomeCache
+from capgame.game.scenarios import drill_result
 from capgame.levels.catalogue import find_level
 from capgame.levels.expectations import ClaimFailed
 from tests.support.results import make_result
@@ -27,6 +28,20 @@ KNOWN = {
 def test_cached_outcomes_round_trip_and_ignore_prose_changes(tmp_path: Path) -> None:
     OutcomeCache(tmp_path).store(LEVEL, KNOWN)
     assert OutcomeCache(tmp_path).load(replace(LEVEL, story="Once more.")) == KNOWN
+
+
+def test_trials_that_differ_only_in_their_cause_are_kept_apart(tmp_path: Path) -> None:
+    known = {replace(OTHER, cause="dead"): TrialOutcome(make_result(score=700)), OTHER: LOST_EARLY}
+    OutcomeCache(tmp_path).store(LEVEL, known)
+    assert OutcomeCache(tmp_path).load(LEVEL) == known
+
+
+def test_cached_drill_keeps_its_scenarios_and_runbook(tmp_path: Path) -> None:
+    calm = replace(make_result(score=990), cause="calm", cause_forced=True)
+    dead = replace(make_result(score=610), cause="dead", cause_forced=True)
+    known = {OTHER: TrialOutcome(drill_result([calm, dead], ["page 1 + 2s promote n2 if dead"]))}
+    OutcomeCache(tmp_path).store(LEVEL, known)
+    assert OutcomeCache(tmp_path).load(LEVEL) == known
 
 
 def test_changed_level_or_claims_invalidate_cached_outcomes(tmp_path: Path) -> None:
