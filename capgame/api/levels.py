@@ -16,6 +16,7 @@ from capgame.levels.catalogue import find_level, pinned_name
 from capgame.levels.discovery import is_shipped
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
+from capgame.levels.nights import resolve_play
 from capgame.levels.sections.plays import Play
 
 type LevelSource = str | PathLike[str] | Mapping[str, Any] | Level
@@ -44,6 +45,11 @@ def find_play(level: Level, name: str, conflicting: Mapping[str, object], argume
     if name not in plays:
         raise BadInput(Problem(argument, name, tr("cli.a-play", id=pinned_name(level)), suggest_name(name, plays)))
     return plays[name]
+
+
+def play_on_night(level: Level, play: Play, seed: str) -> Play:
+    """Return a play for another seed, or for the level's forced cause, which replaces the play's own."""
+    return resolve_play(level, replace(play, cause="") if level.forced else play, seed)
 
 
 def with_user_strategies(level: Level, user_strategies: Sequence[str]) -> Level:

@@ -46,9 +46,11 @@ def play_real(
     hooks: Sequence[tuple[int, SessionHook]] = (),
     on_start: SessionHook = no_hook,
 ) -> RealRun:
+    if run.is_whole_drill:
+        raise BadInput(Problem("backend", "", tr("drill.one-real-scenario"), missing=True))
     choices = run.choices
     return run_real(
-        run.loaded_level, backend,
+        run.level, backend,
         strategy=choices.offer, knobs=dict(choices.knobs), seed=choices.seed, moves=choices.moves,
         hooks=hooks, begun=on_start,
     )  # fmt: skip

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import io
-from dataclasses import dataclass, field, fields
+from collections.abc import Sequence
+from dataclasses import dataclass, field, fields, replace
 from os import PathLike, fspath
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Self
@@ -15,7 +16,7 @@ from capgame.checkers.anomaly import IsolationAnomalyKind
 from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.history.write import json_lines
 from capgame.errors import BadInput, Problem, Undecided, suggest_name
-from capgame.game.results.schema import RunResult, TruthResult
+from capgame.game.results.schema import ProductResult, RunResult, TruthResult
 from capgame.game.results.serialization import as_json
 from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
@@ -46,11 +47,24 @@ class Result(RunResult):
         values = {declared.name: getattr(result, declared.name) for declared in fields(RunResult)}
         return cls(**values, _level=session.level, _histories=product_histories(session), _went_back=went_back)
 
+    @classmethod
+    def of_sessions(cls, result: RunResult, sessions: Sequence[Session], went_back: bool | None = None) -> Self:
+        """Like `of`, given every session that was started for the run. A drill's scenarios become results too."""
+        # A run that is stopped early starts a second session, which is only for its score.
+        first_sessions = {session.level.cause: session for session in reversed(sessions)}
+        scenarios = tuple(cls.of(scenario, first_sessions[scenario.cause]) for scenario in result.scenarios)
+        session = first_sessions[result.cause] if scenarios else sessions[0]
+        return cls.of(replace(result, scenarios=scenarios), session, went_back)
+
     def __repr__(self) -> str:
         """Return the run, its outcome and any broken limits on one line, which pytest prints in a failed assertion."""
         from capgame.views.debrief.ending import describe_broken_limits
 
         run = f"{self.level.id}, {self.offer}, seed {self.seed}"
+        if self.scenarios:
+            run += f", worst scenario {self.cause}"
+        elif self.cause_forced:
+            run += f", cause {self.cause}"
         if limits := describe_broken_limits(self._run):
             return f"<Result {run}: lost, score {self.score}. {limits}>"
         return f"<Result {run}: {self.outcome}, score {self.score}, {self.stars} of 3 stars>"
@@ -65,9 +79,14 @@ class Result(RunResult):
         """Whether the shift was played to its end. Until then `stars` and `score` are provisional."""
         return self.outcome != RunOutcome.PENDING
 
+    @property
+    def _parts(self) -> list[RunResult | ProductResult]:
+        """Each product in each scenario."""
+        return [part for scenario in self.scenarios or (self,) for part in scenario.products or (scenario,)]
+
     def kept(self, contract: str) -> bool:
-        """Return whether every product that has this contract kept it. Raises BadInput if none has it."""
-        statuses = [pair for part in self.products or (self,) for pair in part.contracts.items()]
+        """Return whether every product and scenario kept this contract. Raises BadInput if none has it."""
+        statuses = [pair for part in self._parts for pair in part.contracts.items()]
         names = dict(statuses)
         if contract not in names:
             expected = tr("authoring.a-contract-of", level=self.level.id)
@@ -75,11 +94,11 @@ class Result(RunResult):
         return (contract, "broken") not in statuses
 
     def had(self, kind: str) -> bool:
-        """Return whether any product had an anomaly of this kind. Raises BadInput for an unknown kind."""
+        """Return whether any product or scenario had an anomaly of this kind. Raises BadInput for an unknown kind."""
         require_type(kind, str, "kind", '"lost-write"')
         if kind not in (*ANOMALY_NAMES, *IsolationAnomalyKind):  # a program may loop over the kinds of `check` too
             raise BadInput(Problem("kind", kind, tr("authoring.an-anomaly"), suggest_word(kind, ANOMALY_NAMES)))
-        return any(kind in part.counts for part in self.products or (self,))
+        return any(kind in part.counts for part in self._parts)
 
     def account(self, product: str | None = None) -> tuple[AccountItem, ...]:
         """Return where a product's points went and why, the worst item first. The default is the weakest product.
@@ -98,7 +117,7 @@ class Result(RunResult):
 
     def to_dict(self) -> dict[str, Any]:
         """Return the document that `capgame run --json` prints, without `wall_s`."""
-        return {key: as_json(getattr(self, name)) for name, key in wire_fields(RunResult).items()}
+        return _as_document(self)
 
     def save_replay(self, path: str | PathLike[str], *, include_answers: bool = False) -> Path:
         """Write a `.capreplay` file and return its path. It includes injected faults and requests.
@@ -139,3 +158,10 @@ class Result(RunResult):
         entry = self._histories[product_index([entry.product for entry in self._histories], product)]
         text = "\n".join(json_lines(entry.history, entry.metadata))
         return read_history(io.BytesIO(text.encode()), self.level.id)
+
+
+def _as_document(result: RunResult) -> dict[str, Any]:
+    """Return the JSON of a `RunResult`'s own fields. `as_json` would add those of a `Result`."""
+    names = wire_fields(RunResult)
+    document = {key: as_json(getattr(result, name)) for name, key in names.items() if name != "scenarios"}
+    return {**document, "scenarios": [_as_document(scenario) for scenario in result.scenarios]}

@@ -13,17 +13,18 @@ from capgame.api.durations import TimeSpan, to_microseconds
 from capgame.api.faults import FaultSource, add_faults
 from capgame.api.game import Game
 from capgame.api.headless import play as play_level
-from capgame.api.levels import LevelSource, find_play, load_level, with_user_strategies
+from capgame.api.levels import LevelSource, find_play, load_level, play_on_night, with_user_strategies
 from capgame.api.policy import PolicySource
 from capgame.api.result import Result
 from capgame.api.simulation import Simulation
-from capgame.errors import Notice
+from capgame.errors import BadInput, Notice, Problem, list_choices
 from capgame.game.config import capped_knobs
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.real import SIMULATOR, choose_offer
 from capgame.game.runs import PlannedRun
+from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.nights import resolve_play
+from capgame.levels.scenarios import force_cause, scenario_names
 from capgame.runtime.gc import gc_paused
 from capgame.runtime.named_files import read_text
 from capgame.runtime.user_errors import print_notice
@@ -53,13 +54,15 @@ def run(
     until: TimeSpan | None = None,
     backend: str | None = SIMULATOR,
     play: str | None = None,
+    cause: str | None = None,
 ) -> Result:
     """Play a level and return its result, as `capgame run` does. Raises BadInput or SimulationError.
 
     `level` is an id, a path, YAML text or a dict. `strategy` is one of the level's offers, your own class, or the name
     of one that is registered. `moves` and `faults` start with their time: `16s route eu n1`, `2s cut: n1 | n2 n3, for:
     6s`. A run that stops at `until` has the outcome `pending`. None means the default, for every optional argument.
-    `play` names one of the level's plays, in place of `strategy`, `knobs` and `moves`.
+    `play` names one of the level's plays, in place of `strategy`, `knobs` and `moves`. `cause` replaces the
+    seed's cause. A drill plays every scenario, or only the one that `cause` names.
 
     With `backend` "etcd" or "redis", the level is played in real time on real servers, without `policy` or `until`.
     That raises Undecided if a server fails, or if the machine is too busy for a fair score.
@@ -68,9 +71,10 @@ def run(
         from capgame.api.real_runs import play_real, real_result, reject_simulator_options
 
         reject_simulator_options(backend, {"policy": policy, "until": until})
-        return real_result(play_real(_prepare(level, strategy, knobs, seed, moves, faults, play, backend), backend))
+        planned = _prepare(level, strategy, knobs, seed, moves, faults, play, cause, backend)
+        return real_result(play_real(planned, backend))
     until_us = None if until is None else to_microseconds(until, "until")
-    return _simulate(_prepare(level, strategy, knobs, seed, moves, faults, play), policy, until_us)
+    return _simulate(_prepare(level, strategy, knobs, seed, moves, faults, play, cause), policy, until_us)
 
 
 def start(
@@ -82,9 +86,17 @@ def start(
     moves: Sequence[str] | None = (),
     faults: Sequence[FaultSource] | None = (),
     play: str | None = None,
+    cause: str | None = None,
 ) -> Game:
-    """Return a game at time 0, to be stepped. The arguments are those of `run`. Raises BadInput."""
-    return Game(Simulation(_prepare(level, strategy, knobs, seed, moves, faults, play)))
+    """Return a game at time 0, to be stepped. The arguments are those of `run`. Raises BadInput.
+
+    A game is one night, so a drill needs a `cause`.
+    """
+    planned = _prepare(level, strategy, knobs, seed, moves, faults, play, cause)
+    if planned.is_whole_drill:
+        scenarios = list_choices(scenario_names(planned.loaded_level))
+        raise BadInput(Problem("cause", "", tr("drill.one-scenario-to-step"), scenarios, missing=True))
+    return Game(Simulation(planned))
 
 
 def verify(replay: str | PathLike[str]) -> Result:
@@ -104,14 +116,15 @@ def verify(replay: str | PathLike[str]) -> Result:
         text = read_text(name, "replay", BYTES_MAX)
     sessions: list[Session] = []
     recorded = read_first_recording(text, name)
-    verified = verification.verify(recorded, sessions.append)
-    return Result.of(verified.result, sessions[0], recorded.went_back)
+    verified = verification.verify(recorded, each_session=sessions.append)
+    return Result.of_sessions(verified.result, sessions, recorded.went_back)
 
 
 @gc_paused()  # until the session is garbage, so that one collection visits it instead of three
 def _simulate(run: PlannedRun, policy: PolicySource | None, until_us: int | None) -> Result:
-    played = play_level(run, policy=policy, until_us=until_us)
-    return Result.of(played.result, played.session)
+    sessions: list[Session] = []
+    played = play_level(run, policy=policy, until_us=until_us, begun=sessions.append)
+    return Result.of_sessions(played.result, sessions)
 
 
 def _prepare(
@@ -122,12 +135,14 @@ def _prepare(
     moves: Sequence[str] | None,
     faults: Sequence[FaultSource] | None,
     play: str | None,
+    cause: str | None,
     backend: str = SIMULATOR,
 ) -> PlannedRun:
-    """Validate the arguments, and return the run. Its level has the added faults and strategy."""
+    """Validate the arguments, and return the run. Its level has the added faults and strategy, and the cause."""
     strategy, seed = ("" if strategy is None else strategy), ("" if seed is None else seed)
     require_type(seed, str | int, "seed", '"KIWI"')
     require_type(play, str | None, "play", '"reference"')
+    require_type(cause, str | None, "cause", '"calm"')
     require_type(knobs, Mapping | None, "knobs", '{"r": 2}')
     moves, faults = _as_tuple(moves, "moves"), _as_tuple(faults, "faults")
     for move in moves:
@@ -139,11 +154,13 @@ def _prepare(
     adds_strategy = not isinstance(strategy, str) or _is_unoffered_user_strategy(offer, loaded)
     user_strategies = (offer,) if adds_strategy else ()
     level = add_faults(with_user_strategies(loaded, user_strategies), faults)
+    if cause:
+        level = force_cause(level, cause)
     if play is None:
         chosen = replace(choices, offer=offer or choose_offer(level, backend, choices.seed))
     else:
         found = find_play(loaded, play, {"strategy": offer, "knobs": knobs, "moves": moves}, "play")
-        chosen = RunChoices.of_play(resolve_play(loaded, found, choices.seed))
+        chosen = RunChoices.of_play(play_on_night(level, found, choices.seed))
     build_move_script(chosen.config(level), chosen.moves)
     if not loaded.shipped:
         _warn_about_unused_keys(loaded)

@@ -28,6 +28,7 @@ MAX_MOVES = 3
 SETUP_DIFFERENCE_MESSAGES = {
     "level": "pages.diff-level",
     "night": "pages.diff-night",
+    "cause": "drill.diff-cause",
     "strategy": "pages.diff-strategy",
     "knobs": "pages.diff-knobs",
 }
@@ -54,7 +55,7 @@ def format_diff(left: ComparedRun, right: ComparedRun) -> str:
 def _divergence_lines(diff: RunDiff, names: tuple[str, str]) -> Iterator[str]:
     """Yield how two runs' setups differ, until when they were alike, and the moves that only one of them made."""
     if diff.second is None:
-        yield tr("pages.diff-same")
+        yield tr("drill.diff-elsewhere" if diff.setup_differences else "pages.diff-same")
         return
     left, right = diff.sides
     if diff.setup_differences:
@@ -90,6 +91,10 @@ def _result_cells(run: ScoredRun) -> dict[str, str]:
     """Return the outcome, meters and contracts by their labels. Another level or product has other ones."""
     result = run.result
     cells = {tr("pages.came-to"): format_outcome(result.outcome, result.stars, result.score)}
+    if result.cause:
+        cells[tr("drill.worst-scenario" if result.scenarios else "drill.cause-label")] = result.cause
+    for scenario in result.scenarios:
+        cells[f"  {scenario.cause}"] = format_outcome(scenario.outcome, scenario.stars, scenario.score)
     if result.products:
         cells[tr("result.weakest")] = weakest_product(result)
     for meter in final_meters(run):

@@ -175,13 +175,15 @@ class RunProgress:
 
     def __init__(self, run_count: int = 1) -> None:
         self._run_count = run_count
-        self._sessions: list[Session] = []
+        self._begun = 0
+        self._latest: Session | None = None
 
     def begin(self, session: Session) -> None:
-        self._sessions.append(session)
+        self._begun += 1
+        self._latest = session
 
     def fraction(self) -> float:
-        if not self._sessions:
+        latest = self._latest
+        if latest is None:
             return 0.0
-        last = self._sessions[-1]
-        return min(1.0, (len(self._sessions) - 1 + min(1.0, last.now / last.duration)) / self._run_count)
+        return min(1.0, (self._begun - 1 + min(1.0, latest.now / latest.duration)) / self._run_count)

@@ -14,9 +14,8 @@ from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.errors import BadInput, CapgameError, Problem, sanitize, shorten
 from capgame.game.headless import no_hook
 from capgame.game.puzzles.defence import original_puzzle
-from capgame.game.runs import ScoredRun
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.game.script import SessionHook
-from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
 from capgame.records.allowance import FILE_BYTES_MAX
 from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
@@ -37,7 +36,7 @@ from capgame.records.submissions.extraction import (
     read_submissions,
 )
 from capgame.records.submissions.recording import NothingSubmitted, Recording
-from capgame.records.verification import verify
+from capgame.records.verification import load_replay_level, verify
 from capgame.runtime import path_checks
 from capgame.runtime.named_files import read_bytes
 
@@ -332,15 +331,11 @@ def verify_with_progress(
     announced: Container[str] = (),
 ) -> ScoredRun:
     """Call `verify` with a progress bar. Warn if the recording brings its own level, unless that id was `announced`."""
-
-    def begin(session: Session) -> None:
-        runs.begin(session)
-        on_start(session)
-
     replay = recording.replay
-    runs = RunProgress(1 if replay.until_us is None else 2)
+    nights = PlannedRun(load_replay_level(replay), replay.choices).night_count
+    runs = RunProgress(nights * (1 if replay.until_us is None else 2))
     with DelayedProgressBar(replay.level, runs.fraction):
-        run = verify(replay, begin, hooks)
+        run = verify(replay, on_start, hooks, each_session=runs.begin)
     is_known = run.level.shipped or run.level.id in announced
     if not is_known and not (run.level.is_attack and original_puzzle(run.level)):
         print_error(tr("cli.own-level", id=run.level.id))

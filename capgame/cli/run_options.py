@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from capgame.api.faults import add_faults
-from capgame.api.levels import find_play, with_user_strategies
+from capgame.api.levels import find_play, play_on_night, with_user_strategies
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, level_folders
 from capgame.cli.output import print_error
@@ -28,14 +28,16 @@ from capgame.game.shell_commands import arguments_with_faults
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import STDIN, earlier_edition_of, find_level
 from capgame.levels.level import Level
-from capgame.levels.nights import draw_night, resolve_play
+from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
+from capgame.levels.scenarios import force_cause
 from capgame.levels.sections.plays import Play
+from capgame.levels.timed_moves import check_move_time, parse_written_move
 from capgame.levels.validation.claims import check_claims
 from capgame.levels.validation.unused_keys import names_leader
 from capgame.runtime.named_files import read_text
-from capgame.sim.moves.parser import parse_move_script, parse_timed_move, split_script, split_time
-from capgame.values.page_instants import resolve_page_instant, starts_with_page_instant
+from capgame.sim.moves.parser import split_script, split_time
+from capgame.values.page_instants import starts_with_page_instant
 from capgame.values.seed import seed_from_name
 
 if TYPE_CHECKING:
@@ -113,13 +115,12 @@ def _build_request(edition: Level, options: argparse.Namespace) -> RunRequest:
     if options.play is not None:
         play = _play_to_run(options, level)
         choices, play_claims = RunChoices.of_play(play), play.expect
-        level = add_faults(level, options.fault)
+        level = with_cause_option(add_faults(level, options.fault), options)
     else:
-        level = add_faults(level, options.fault)
+        level = with_cause_option(add_faults(level, options.fault), options)
         seed = parse_seed(options)
         knobs = tuple(parse_knobs(options.knob).items())
-        moves_text = read_text(options.moves, "--moves") if options.moves else ""
-        moves = _parse_moves(options.move, moves_text, options.moves, page_times(draw_night(level, seed)))
+        moves = _read_moves(options, draw_night(level, seed), seed)
         offer = options.strategy or choose_offer(level, options.backend or SIMULATOR, seed)
         choices, play_claims = RunChoices(offer, seed, knobs, moves), ()
     config = choices.config(level)
@@ -127,6 +128,11 @@ def _build_request(edition: Level, options: argparse.Namespace) -> RunRequest:
     check_claims(config.level, options.expect, page_times(config.level), "--expect")
     expect = (*play_claims, *options.expect)
     return RunRequest(PlannedRun(level, choices), expect, options.policy, level_arguments, edition_json(edition))
+
+
+def with_cause_option(level: Level, options: argparse.Namespace) -> Level:
+    """Return the level with the cause that `--cause` names, if any. Raises BadInput."""
+    return level if options.cause is None else force_cause(level, options.cause, "--cause")
 
 
 FAULT = CliArgument("--fault", tr_lazy("api.help-fault"), "FAULT", repeatable=True)
@@ -149,9 +155,9 @@ def parse_knobs(pairs: Sequence[str]) -> dict[str, str]:
 def _play_to_run(options: argparse.Namespace, level: Level) -> Play:
     conflicting = {f"--{name}": getattr(options, name) for name in ("strategy", "knob", "move", "moves")}
     play, seed = find_play(level, options.play, conflicting), parse_seed(options)
-    # its expectations hold only for its own seed, faults and moves
-    if seed:
-        return replace(resolve_play(level, play, seed), expect=())
+    # its expectations hold only for its own seed, cause, faults and moves
+    if seed or options.cause is not None:
+        return replace(play_on_night(with_cause_option(level, options), play, seed), expect=())
     return replace(play, expect=()) if options.fault or options.policy is not None else play
 
 
@@ -163,14 +169,26 @@ def parse_seed(options: argparse.Namespace) -> str:
     return seed_from_name(options.seed_per, "--seed-per") if options.seed_per else options.seed or ""
 
 
-def _parse_moves(
-    inline_moves: Sequence[str], text: str, file: str | None, page_times_us: Sequence[int]
-) -> tuple[str, ...]:
-    """Return the moves sorted by time. Simultaneous moves keep their order, with those from the file first."""
-    scripted = parse_move_script(text, file, page_times_us) if file else ()
-    timed = [resolve_page_instant(move, page_times_us, "--move") for move in split_inline_moves(inline_moves)]
-    moves = [*scripted, *(parse_timed_move(move, "--move") for move in timed)]
-    return tuple(move.line for move in sorted(moves, key=lambda move: move.at or 0))
+def _read_moves(options: argparse.Namespace, night: Level, seed: str) -> tuple[str, ...]:
+    """Return the moves of `--moves` and then of `--move`, as written. Raises BadInput with every invalid line."""
+
+    def check(line: str, thing: str) -> None:
+        parse_written_move(night, line, thing)
+        check_move_time(night, seed, line, thing)
+
+    scripted = list(split_script(read_text(options.moves, "--moves"))) if options.moves else []
+    problems: list[Problem] = []
+    for number, line in scripted:
+        try:
+            check(line, "move")
+        except BadInput as error:
+            problems += [replace(problem, where=f"{options.moves}:{number}") for problem in error.problems]
+    if problems:
+        raise BadInput(*problems)
+    inline = list(split_inline_moves(options.move))
+    for line in inline:
+        check(line, "--move")
+    return *(line for _, line in scripted), *inline
 
 
 def split_inline_moves(values: Sequence[str]) -> Iterator[str]:

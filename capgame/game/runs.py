@@ -45,6 +45,11 @@ class PlannedRun:
         """Where the run has its machines and roles; None in a level without placement."""
         return None if self.loaded_level.placement is None else self.config().design
 
+    @property
+    def night_count(self) -> int:
+        """How many nights `play` plays."""
+        return len(self.loaded_level.causes) if self.is_whole_drill else 1
+
     def config(self) -> RunConfig:
         """Return the configuration for a session. Raises BadInput if the level does not allow the choices."""
         return self.choices.config(self.loaded_level)

@@ -41,7 +41,8 @@ def play_drill(level: Level, choices: RunChoices, play: Callable[[RunChoices], H
 def drill_result(scenarios: Sequence[RunResult], runbook: Sequence[str]) -> RunResult:
     """Return a drill's result from those of all its scenarios, and from its moves as they were written."""
     worst = max(scenarios, key=severity)
-    return replace(worst, cause_forced=False, scenarios=tuple(scenarios), runbook=tuple(runbook))
+    lines = tuple(" ".join(line.split()) for line in runbook)
+    return replace(worst, cause_forced=False, scenarios=tuple(scenarios), runbook=lines)
 
 
 def severity(result: RunResult) -> tuple[int, int]:

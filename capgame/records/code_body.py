@@ -11,6 +11,8 @@
 4. The bytes are untrusted. Anything that does not fit this format raises `MalformedCode`.
 5. Compression and repeats make a short code stand for a lot, so `ByteReader` limits every count and length, and the
    size of all that it has read.
+6. In format 2, for a drill or a forced cause, the moves are preceded by the cause, and each is one string with its
+   time and condition.
 """
 
 from __future__ import annotations
@@ -25,7 +27,7 @@ from capgame.game.runs import ScoredRun
 from capgame.levels.level import Level
 from capgame.levels.yaml.tree import FILE_BYTES_MAX as LEVEL_BYTES_MAX
 from capgame.records.allowance import Allowance
-from capgame.records.replay_file import MOVES_MAX, Replay, check_replay_value
+from capgame.records.replay_file import MOVES_MAX, Replay, check_replay_value, check_runbook_line, needs_scenario_format
 from capgame.sim.moves.parser import parse_timed_move
 from capgame.values.units import format_duration
 
@@ -57,7 +59,12 @@ def write_body(run: ScoredRun, went_back: bool | None = None) -> bytes:
     body = strings.write(run.loaded_level.id) + bytes.fromhex(run.loaded_level.hash) + strings.write(result.offer)
     body += strings.write(result.seed.strip()) + encode_varint(len(knobs))
     body += b"".join(strings.write(name) + strings.write(value) for name, value in knobs.items())
-    body += encode_varint(len(result.moves)) + _encode_moves(result.moves, strings)
+    if needs_scenario_format(result):
+        choices = run.requested.choices
+        body += strings.write(choices.cause) + encode_varint(len(choices.moves))
+        body += b"".join(map(strings.write, choices.moves))
+    else:
+        body += encode_varint(len(result.moves)) + _encode_moves(result.moves, strings)
     body += encode_varint(0 if stop_us is None else stop_us + 1)
     ending = (
         REWIND_FLAGS.index(went_back) * len(OUTCOMES) + OUTCOMES.index(result.outcome)
@@ -189,19 +196,22 @@ class ByteReader:
         self.allowance.take_decoded(size, self.decoded_size)
 
 
-def read_body(data: bytes, name: str, allowance: Allowance | None = None) -> Replay:
+def read_body(data: bytes, name: str, allowance: Allowance | None = None, *, has_scenarios: bool = False) -> Replay:
     """Decode a run. `name` stands for it in messages. Raises like `ByteReader`, or BadInput for an invalid value."""
     try:
-        return _read_replay(ByteReader(data, allowance=allowance or Allowance()), name)
+        return _read_replay(ByteReader(data, allowance=allowance or Allowance()), name, has_scenarios=has_scenarios)
     except BadInput as error:
         raise BadInput(*(replace(problem, where=name) for problem in error.problems)) from None
 
 
-def _read_replay(body: ByteReader, name: str) -> Replay:
+def _read_replay(body: ByteReader, name: str, *, has_scenarios: bool) -> Replay:
     level, level_hash, offer, seed = body.text(), body.take(HASH_BYTES).hex(), body.text(), body.text()
     check_replay_value("level", level)
     check_replay_value("seed", seed)
-    knobs, moves, stop = body.knobs(), _read_moves(body), body.number()
+    knobs = body.knobs()
+    cause = body.text() if has_scenarios else ""
+    moves = _read_runbook(body) if has_scenarios else _read_moves(body)
+    stop = body.number()
     went_back, claims = _read_claims(body)
     return Replay(
         name=name,
@@ -217,6 +227,7 @@ def _read_replay(body: ByteReader, name: str) -> Replay:
         source=body.remaining_text() or None,
         whole=False,
         went_back=went_back,
+        cause=cause,
     )
 
 
@@ -226,6 +237,10 @@ def _read_moves(body: ByteReader) -> tuple[str, ...]:
         at += body.number()
         moves.append(parse_timed_move(f"{format_duration(at)} {body.text()}").line)
     return tuple(moves)
+
+
+def _read_runbook(body: ByteReader) -> tuple[str, ...]:
+    return tuple(check_runbook_line(body.text()) for _ in body.items(MOVES_MAX))
 
 
 def _read_claims(body: ByteReader) -> tuple[bool | None, dict[str, str]]:

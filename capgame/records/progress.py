@@ -234,11 +234,11 @@ class Progress:
         return self._file.document
 
     def record(self, result: RunResult, *, went_back: bool = False, key: str = "", is_editable: bool = False) -> None:
-        """Record a run, unless it was stopped before its end.
+        """Record a run, unless it was stopped before its end or its cause was forced.
 
         `went_back` says whether the player rewound. `key` is the level's key, if that is not its id.
         """
-        if result.outcome == "pending":
+        if result.outcome == "pending" or result.cause_forced:
             return
 
         def change(document: SaveDocument) -> None:

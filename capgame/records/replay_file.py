@@ -16,6 +16,8 @@
    may repeat. A level that is not shipped is embedded at the end, with a bar before each line.
 2. Malformed text is rejected with line numbers. Well-formed text is still not trusted: `verification.py` replays it.
 3. Times are exact and numbers are formatted as in the result, so claims are compared as strings.
+4. Format 2 is written only for a forced cause, which has a `cause` line, and for a drill. A drill's moves keep their
+   pages and conditions, and its claims are those of its worst scenario.
 """
 
 from __future__ import annotations
@@ -33,13 +35,16 @@ from capgame.game.results.schema import RULES_VERSION, RunResult
 from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.schema.vocabulary import ANOMALY_NAMES, CONTRACT_NAMES
+from capgame.levels.sections.plays import split_cause_condition
 from capgame.runtime.text_encoding import BYTE_ORDER_MARK
 from capgame.sim.moves.parser import parse_timed_move
+from capgame.values.page_instants import resolve_page_instant
 from capgame.values.seed import canonical_seed
 from capgame.values.units import format_duration, parse_instant
 
 REPLAY_SUFFIX = ".capreplay"
 REPLAY_FORMAT = "1"
+SCENARIO_REPLAY_FORMAT = "2"  # for a drill or a forced cause
 MAGIC = "capgame replay"
 BYTES_MAX = 4_000_000  # fits the largest level with a bar before each line
 BYTES_TO_RECOGNIZE = 10_000
@@ -88,14 +93,14 @@ VALUE_FORMATS = {
     **{f"counts.{name}": NUMBER_FORMAT for name in ANOMALY_NAMES},
     ASSISTED_KEY: YES_OR_NO_FORMAT,
 }
-KNOWN_KEYS = tuple(dict.fromkeys((*INPUT_KEYS, "knob", "move", "until", *VALUE_FORMATS, "second")))
+KNOWN_KEYS = tuple(dict.fromkeys((*INPUT_KEYS, "cause", "knob", "move", "until", *VALUE_FORMATS, "second")))
 
 _EMBEDDED_LEVEL_HEADER = re.compile(rf"\n{EMBEDDED_LEVEL_KEY}:[^\S\n]*\n")
 _REPLAY_START = re.compile(r"capgame\sreplay\s\d+[^\S\n]*\n[>\s]*rules:")
 _LAST_REQUIRED_LINE = ("second: ", "digest: ")
 _END_OF_MESSAGE = ("```", "~~~", "--")
 _NOT_PRINTABLE_ASCII = re.compile(r"[^\x20-\x7e]")
-_KEYS_ALLOWING_UNICODE = ("offer", "move")  # these contain the level's own names, which may be in any script
+_KEYS_ALLOWING_UNICODE = ("offer", "cause", "move")  # these contain the level's own names, which may be in any script
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,20 +121,25 @@ class Replay:
     whole: bool = True  # False for a share code, which has only a few claims and the final digest
     rules: int = RULES_VERSION  # the rules version that produced the result
     went_back: bool | None = None  # whether the player rewound or played on from a what-if; cannot be verified
+    cause: str = ""  # if it was forced
 
     @property
     def choices(self) -> RunChoices:
-        return RunChoices(self.offer, self.seed, tuple(self.knobs.items()), self.moves)
+        return RunChoices(self.offer, self.seed, tuple(self.knobs.items()), self.moves, cause=self.cause)
 
 
 def format_replay(run: ScoredRun, went_back: bool | None = None) -> str:
     """`went_back` is None if nobody knows, as for a script's run."""
     level = run.loaded_level
     result = run.result
-    lines = [f"{MAGIC} {REPLAY_FORMAT}", f"rules: {result.rules}", f"level: {level.id}", f"level_hash: {level.hash}"]
+    choices = run.requested.choices
+    version = SCENARIO_REPLAY_FORMAT if needs_scenario_format(result) else REPLAY_FORMAT
+    lines = [f"{MAGIC} {version}", f"rules: {result.rules}", f"level: {level.id}", f"level_hash: {level.hash}"]
     lines += [f"offer: {result.offer}", f"seed: {result.seed.strip()}"]
+    if choices.cause:
+        lines.append(f"cause: {choices.cause}")
     lines += [f"knob: {name}={value}" for name, value in run.plan_knobs.items()]
-    lines += [f"move: {format_duration(move.at_us)} {move.text}" for move in result.moves]
+    lines += [f"move: {move}" for move in choices.moves]
     if (stop := result.stopped_us) is not None:
         lines.append(f"until: {format_duration(stop)}")
     lines += [f"{key}: {value}" for key, value in claims_of_result(result).items()]
@@ -139,6 +149,18 @@ def format_replay(run: ScoredRun, went_back: bool | None = None) -> str:
     if not level.shipped:
         lines += [f"{EMBEDDED_LEVEL_KEY}:", *(f"|{line}" for line in level.source.replace("\r\n", "\n").split("\n"))]
     return "\n".join(lines) + "\n"
+
+
+def needs_scenario_format(result: RunResult) -> bool:
+    """Return whether a run needs format 2 of a replay or a code. Others keep format 1, which every release reads."""
+    return result.cause_forced or bool(result.scenarios)
+
+
+def check_runbook_line(line: str) -> str:
+    """Return a move of format 2, after checking what can be checked without its level. Raises BadInput."""
+    text, _ = split_cause_condition(line)
+    parse_timed_move(resolve_page_instant(text, None))
+    return line
 
 
 def claims_of_result(result: RunResult) -> dict[str, str]:
@@ -221,6 +243,7 @@ class _ReplayParser:
     digests: list[str] = field(default_factory=list)
     source: str | None = None
     rules: int = RULES_VERSION
+    has_scenarios: bool = False
     problems: list[Problem] = field(default_factory=list)
 
     def check_versions(self, lines: list[str], first: int) -> None:
@@ -232,9 +255,12 @@ class _ReplayParser:
         if magic != MAGIC or not version.isdigit():
             advice = tr("records.replay-advice", magic=MAGIC, format=REPLAY_FORMAT, suffix=REPLAY_SUFFIX)
             raise BadInput(Problem("file", lines[0], tr("records.a-replay"), advice, f"{self.name}:{first}"))
-        if version != REPLAY_FORMAT:
+        self.has_scenarios = version == SCENARIO_REPLAY_FORMAT
+        if version != REPLAY_FORMAT and not self.has_scenarios:
             raise Undecided(
-                tr("records.newer-form", version=version[:9], format=REPLAY_FORMAT, newer=NEWER_VERSION_ADVICE),
+                tr(
+                    "records.newer-form", version=version[:9], format=SCENARIO_REPLAY_FORMAT, newer=NEWER_VERSION_ADVICE
+                ),
                 of=self.name,
             )
         if not rules.isdecimal():
@@ -270,7 +296,7 @@ class _ReplayParser:
             case "move":
                 if len(self.moves) == MOVES_MAX:
                     self._fail(key, value, tr("records.among-first", moves_max=MOVES_MAX), tr("records.too-many-moves"))
-                self.moves.append(parse_timed_move(value).line)
+                self.moves.append(check_runbook_line(value) if self.has_scenarios else parse_timed_move(value).line)
             case "second":
                 self._parse_second(value)
             case _ if key not in KNOWN_KEYS:
@@ -313,6 +339,7 @@ class _ReplayParser:
         if problems := self.problems or missing_problems:  # do not also report an invalid line's key as missing
             raise BadInput(*problems[:PROBLEMS_MAX])
         until, assisted = self.values.pop("until", None), self.values.pop(ASSISTED_KEY, None)
+        cause = self.values.pop("cause", "")
         return Replay(
             name=self.name,
             level=self.values["level"],
@@ -327,6 +354,7 @@ class _ReplayParser:
             source=self.source,
             rules=self.rules,
             went_back=None if assisted is None else assisted == ASSISTED_VALUES[True],
+            cause=cause,
         )
 
     def _fail(self, subject: str, value: str, expected: str, advice: str) -> NoReturn:

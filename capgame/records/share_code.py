@@ -37,11 +37,14 @@ from capgame.records.replay_file import (
     Replay,
     check_rules_version,
     find_replays,
+    needs_scenario_format,
 )
 from capgame.values.seed import LOOKALIKE_CHARACTERS, SEED_ALPHABET
 
 RUN_CODE_FORMAT, PLAYGROUND_CODE_FORMAT, WEEK_CODE_FORMAT = "1", "3", "7"
 PLAYGROUND_FLAG = b"\2"  # in place of a run's compression flag
+SCENARIO_CODE_FORMAT = "2"  # a drill, or a run with a forced cause
+RUN_CODE_FORMATS = (RUN_CODE_FORMAT, SCENARIO_CODE_FORMAT)
 RUN_CODE_PREFIX = f"cap{RUN_CODE_FORMAT}:"
 CONTENT_BYTES_MAX = 60_000  # a run takes about 70 bytes, or 1,500 with an embedded level
 CODE_TEXT_MAX = 300_000  # characters examined after the prefix
@@ -63,9 +66,11 @@ _NOT_IN_ALPHABET = re.compile(f"[^{SEED_ALPHABET}]")
 _BASE32HEX = "0123456789ABCDEFGHIJKLMNOPQRSTUV"
 _TO_CROCKFORD, _TO_BASE32HEX = str.maketrans(_BASE32HEX, SEED_ALPHABET), str.maketrans(SEED_ALPHABET, _BASE32HEX)
 
-_PLAIN, _DEFLATED = b"\0", b"\1"
+_PLAIN = {RUN_CODE_FORMAT: b"\0", SCENARIO_CODE_FORMAT: b"\4"}  # the compression flag also tells the formats apart
+_DEFLATED = {RUN_CODE_FORMAT: b"\1", SCENARIO_CODE_FORMAT: b"\6"}
 # A week's content is one final deflate block, so it never starts with one of these.
-_FORMAT_BY_FLAG = {_PLAIN: RUN_CODE_FORMAT, _DEFLATED: RUN_CODE_FORMAT, PLAYGROUND_FLAG: PLAYGROUND_CODE_FORMAT}
+_FORMAT_BY_FLAG = {flag: form for flags in (_PLAIN, _DEFLATED) for form, flag in flags.items()}
+_FORMAT_BY_FLAG[PLAYGROUND_FLAG] = PLAYGROUND_CODE_FORMAT
 _CHECKSUM_BYTES = 4
 
 
@@ -79,11 +84,12 @@ class _CodeStart(NamedTuple):
 
 def encode_run(run: ScoredRun, went_back: bool | None = None) -> str:
     """Return a run's share code. Raises BadInput if its embedded level is too large."""
-    content = _compress(write_body(run, went_back))
+    form = SCENARIO_CODE_FORMAT if needs_scenario_format(run.result) else RUN_CODE_FORMAT
+    content = _compress(write_body(run, went_back), form)
     if len(content) > CONTENT_BYTES_MAX:
         advice = tr("records.share-file")
         raise BadInput(Problem("code", run.loaded_level.id, tr("records.a-small-level"), advice))
-    return encode_frame(content, run.result.rules)
+    return encode_frame(content, run.result.rules, form)
 
 
 def encode_run_if_it_fits(run: ScoredRun, went_back: bool | None = None) -> str:
@@ -141,9 +147,12 @@ def decode_run(text: str, name: str = "code", allowance: Allowance | None = None
 
     Raises BadInput for an invalid code, or Undecided if a newer capgame wrote it.
     """
-    rules, content = decode_frame(text, name)
+    has_scenarios = code_format(text) == SCENARIO_CODE_FORMAT
+    form = SCENARIO_CODE_FORMAT if has_scenarios else RUN_CODE_FORMAT
+    rules, content = decode_frame(text, name, form)
     try:
-        return replace(read_body(_decompress(content), name, allowance), rules=rules)
+        replay = read_body(_decompress(content, form), name, allowance, has_scenarios=has_scenarios)
+        return replace(replay, rules=rules)
     except CannotRead as error:
         raise BadInput(Problem(name, "", str(error), missing=True)) from None
     except MalformedCode:
@@ -222,13 +231,14 @@ def _extract_base32(text: str, name: str, form: str) -> str:
         raise BadInput(Problem(name, text.strip(), tr("records.a-code"), advice))
     if start.form == PLAYGROUND_CODE_FORMAT != form:
         raise BadInput(Problem(name, "", tr("records.a-scored-run"), tr("records.playground-advice")))
-    if form == PLAYGROUND_CODE_FORMAT and start.form in (RUN_CODE_FORMAT, WEEK_CODE_FORMAT):
+    if form == PLAYGROUND_CODE_FORMAT and start.form in (*RUN_CODE_FORMATS, WEEK_CODE_FORMAT):
         raise BadInput(Problem(name, "", tr("records.a-playground"), tr("records.try-advice")))
     if start.form == WEEK_CODE_FORMAT != form:
         raise BadInput(Problem(name, "", tr("records.a-code-of-one"), tr("records.week-advice")))
     if start.form != form:
         raise Undecided(
-            tr("records.newer-form", format=RUN_CODE_FORMAT, newer=NEWER_VERSION_ADVICE, version=start.form), of=name
+            tr("records.newer-form", format=SCENARIO_CODE_FORMAT, newer=NEWER_VERSION_ADVICE, version=start.form),
+            of=name,
         )
     return _letters(text[start.body : start.body + CODE_TEXT_MAX])
 
@@ -258,13 +268,13 @@ def _raise_corrupt(name: str) -> NoReturn:
     raise BadInput(Problem(name, "", tr("records.whole"), advice))
 
 
-def _compress(body: bytes) -> bytes:
+def _compress(body: bytes, form: str) -> bytes:
     compressed = deflate(body)
-    return _DEFLATED + compressed if len(compressed) < len(body) else _PLAIN + body
+    return _DEFLATED[form] + compressed if len(compressed) < len(body) else _PLAIN[form] + body
 
 
-def _decompress(content: bytes) -> bytes:
+def _decompress(content: bytes, form: str) -> bytes:
     method, payload = content[:1], content[1:]
-    if method not in (_PLAIN, _DEFLATED):
+    if method not in (_PLAIN[form], _DEFLATED[form]):
         raise MalformedCode
-    return payload if method == _PLAIN else inflate(payload)
+    return payload if method == _PLAIN[form] else inflate(payload)

@@ -81,6 +81,7 @@ def format_share_text(
         f"#capgame {level.id}, night {result.seed.strip()}: {ending} of 1000",
         f"#uptime {unserved} {uptime.points} #correctness {wrong} {truth.points}",
         command_for_recipient("replay", code, level),
+        *([f"#not a score: only {sanitize(result.cause)} was played"] if result.cause_forced else []),
         *([] if went_back else _best_known_lines(result.score, best_known)),
         *game,
     ]

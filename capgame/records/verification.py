@@ -18,11 +18,11 @@ from dataclasses import replace
 from typing import Any
 
 from capgame.errors import BadInput, NotVerified, Problem, Undecided, shorten, with_advice
-from capgame.game.headless import no_hook
+from capgame.game.headless import HeadlessRun, no_hook
 from capgame.game.puzzles import defence as attack_defence
 from capgame.game.results.comparison import first_difference
 from capgame.game.results.schema import RULES_VERSION, MoveResult, RunResult
-from capgame.game.runs import ScoredRun
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr
@@ -44,10 +44,16 @@ MESSAGE_DIGEST_KEYS = DIGEST_KEYS[1:]
 
 
 def verify(
-    replay: Replay, begun: SessionHook = no_hook, hooks: Sequence[tuple[int, SessionHook]] = (), *, traced: bool = True
+    replay: Replay,
+    begun: SessionHook = no_hook,
+    hooks: Sequence[tuple[int, SessionHook]] = (),
+    *,
+    traced: bool = True,
+    each_session: SessionHook = no_hook,
 ) -> ScoredRun:
     """Replay a recording and compare its claims. `begun` is called when the run starts, and `hooks` at their times.
 
+    A drill plays every scenario, and then the worst once more for those two. `each_session` is called for all.
     Without `traced` the run is an eighth faster, and message digests are not compared.
 
     Raises NotVerified with the differences, BadInput if the recording cannot be played, or Unverified if older rules
@@ -59,16 +65,23 @@ def verify(
         message = tr("records.other-hash", why=why, level_hash=replay.level_hash)
         raise NotVerified(with_advice(message, tr("records.altered") if replay.whole else ""), of=replay.name)
 
-    def read_in_full(session: Session) -> None:
-        session.full_rounds = None  # a replay states its number of events
-        begun(session)
+    def play(planned: PlannedRun, watch: SessionHook, timed: Sequence[tuple[int, SessionHook]]) -> HeadlessRun:
+        def read_in_full(session: Session) -> None:
+            session.full_rounds = None  # a replay states its number of events
+            each_session(session)
+            watch(session)
 
+        return planned.play(until_us=replay.until_us, traced=traced, begun=read_in_full, hooks=timed)
+
+    planned = PlannedRun(level, replay.choices)
     try:
-        run = replay.choices.run(level, until_us=replay.until_us, traced=traced, begun=read_in_full, hooks=hooks)
+        run = play(planned, no_hook, ()) if planned.is_whole_drill else play(planned, begun, hooks)
     except BadInput:
         if replay.rules < RULES_VERSION:
             raise _older_rules_error(replay) from None
         raise
+    if planned.is_whole_drill and (hooks or begun is not no_hook):
+        play(ScoredRun(level, run.result).planned, begun, hooks)
     differences = list(_describe_differences(replay, run.result, traced))
     if differences and replay.rules < RULES_VERSION:
         raise _older_rules_error(replay, run.result)
@@ -161,7 +174,8 @@ def _describe_differences(replay: Replay, result: RunResult, traced: bool) -> It
         skipped_keys = DIGEST_KEYS
     elif not traced:
         skipped_keys = MESSAGE_DIGEST_KEYS
-    yield from _describe_unmade_move(replay.moves, result.moves)
+    if not result.scenarios:  # a runbook's move need not be made in the worst scenario
+        yield from _describe_unmade_move(replay.moves, result.moves)
     claims = claims_of_result(result)
     for key in dict.fromkeys((*replay.claims, *(claims if replay.whole else ()))):
         claimed, actual = replay.claims.get(key, "nothing"), claims.get(key, "nothing")
@@ -216,6 +230,7 @@ class Unverified(Undecided):
             "rules": replay.rules,
             "level": {"id": replay.level, "hash": replay.level_hash},
             "seed": replay.seed,
+            **({"cause": replay.cause} if replay.cause else {}),
             "offer": replay.offer,
             "knobs": dict(replay.knobs),
             "moves": list(replay.moves),

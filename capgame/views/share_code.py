@@ -17,6 +17,7 @@ from capgame.records.share_code import encode_run
 from capgame.records.share_text import STARS_MAX, format_outcome, format_share_text
 from capgame.sim.nemesis.descriptions import fault_label
 from capgame.values.units import format_duration
+from capgame.views.wording.scenarios import describe_scenario
 
 MAX_MOVES_SHOWN = 6
 PASTED_CODE_NAME = "code"  # the name that error messages use for it
@@ -137,6 +138,7 @@ def result_facts(result: RunResult, went_back: bool | None, *, is_own: bool = Fa
     """A replay can't show whether its player rewound, so for somebody else's run that is only their word."""
     unassisted = tr("shared.unassisted" if is_own else "verdict.in-one-go")
     how = tr("records.assisted") if went_back else unassisted
+    scenario = describe_scenario(result)
     return (
         (tr("shared.level"), f"{tr_prose(result.level.title)} ({result.level.id})"),
         (
@@ -146,6 +148,7 @@ def result_facts(result: RunResult, went_back: bool | None, *, is_own: bool = Fa
                 outcome=format_outcome(result.outcome, result.stars, result.score, went_back=bool(went_back)),
             ),
         ),
+        *([(tr("drill.scenario"), scenario)] if scenario else []),
         *([] if went_back is None else [(tr("verdict.fact-how"), how)]),
         (tr("shared.points"), tr("shared.halves", points=result.uptime.points, points2=result.truth.points)),
     )

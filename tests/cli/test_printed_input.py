@@ -1,6 +1,7 @@
 """What the game prints can be typed back: times, the line of moves, and level numbers."""
 
 import json
+import re
 
 import pytest
 
@@ -12,7 +13,7 @@ from capgame.levels.campaign import position_label
 from capgame.levels.catalogue import find_level, load_main_campaign, name_for_number
 from capgame.levels.loader import load_text
 from capgame.render.report.text import text_report
-from capgame.sim.moves.parser import parse_move_script, parse_timed_move
+from capgame.sim.moves.parser import parse_timed_move, split_script
 from tests.support.command import capgame
 
 LEVEL = """\
@@ -29,7 +30,7 @@ MOVES = ["8s freeze n3", "1m5.5s thaw n3"]
 
 
 def lines_of(text):
-    return [move.line for move in parse_move_script(text, "moves.txt")]
+    return [parse_timed_move(move).line for _, move in split_script(text)]
 
 
 @pytest.mark.parametrize(
@@ -129,3 +130,11 @@ def test_an_id_or_a_file_wins_over_a_number(tmp_path, monkeypatch):
 def test_other_commands_name_the_id_for_a_number():
     with pytest.raises(BadInput, match="did you mean sold-out"):
         find_level("1")
+
+
+def test_all_invalid_lines_of_a_script_are_reported_with_their_numbers(tmp_path):
+    script = tmp_path / "moves.txt"
+    script.write_text("route eu n1\n16s route eu n1\n20s rout eu n1\n")
+    refused = capgame("run", "first-cut", "--moves", str(script))
+    assert refused.returncode == 2
+    assert re.findall(r"moves\.txt:(\d+)", refused.stderr) == ["1", "3"]

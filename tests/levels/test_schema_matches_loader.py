@@ -165,6 +165,7 @@ ELSEWHERE: Rows = {
     "causes.cut.third-star": (["900", "1000"], ["0", "1001", "90%"]),
     "causes.dead.was": (["It was dead.", "Dead.", "1"], []),
     "pages[0].if": (["cut", "cut or dead", "[cut, dead]"], ["[]"]),
+    "drill": (["off"], ["maybe"]),
     "plays[0].cause": (["dead"], ["[dead]"]),
     "plays[0].knobs-by-cause": (["{dead: {}}"], ["chain", "{dead: 3}"]),
     "plays[0].strategy-by-cause": (["{dead: chain}"], ["chain"]),

@@ -8,7 +8,7 @@ from dataclasses import replace
 from capgame.api.levels import with_user_strategies
 from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand, level_folders
-from capgame.cli.run_options import load_level, parse_seed, real_backend
+from capgame.cli.run_options import load_level, parse_seed, real_backend, with_cause_option
 from capgame.cli.terminal import open_game
 from capgame.errors import BadInput, Problem
 from capgame.game.config import configure_run
@@ -23,6 +23,7 @@ PLAY_ARGUMENTS = (
     arguments.STRATEGY,
     SEED,
     arguments.SEED_PER,
+    arguments.CAUSE,
     arguments.LOAD,
     arguments.BACKEND,
     arguments.SAVES,
@@ -37,9 +38,11 @@ def run_play(options: argparse.Namespace) -> int:
     if options.level.startswith(("http://", "https://", "#")):
         return _open_link(options)
     options.level = name_for_number(options.level, level_folders(options))
-    level = with_user_strategies(load_level(options), user_strategies) if user_strategies else options.level
-    if backend := real_backend(options):
-        level = level if isinstance(level, Level) else load_level(options)
+    level = options.level
+    backend = real_backend(options)
+    if user_strategies or backend or options.cause is not None:
+        level = with_cause_option(with_user_strategies(load_level(options), user_strategies), options)
+    if backend:
         return _play_on_servers(options, backend, level, options.strategy or "", parse_seed(options))
     return open_game(options, level=level, offer=options.strategy or "", seed=parse_seed(options))
 
@@ -50,6 +53,8 @@ def _open_link(options: argparse.Namespace) -> int:
 
     fragment = options.level.partition("#")[2]
     link = parse_link_fragment(fragment)
+    if options.cause is not None:
+        raise BadInput(Problem("--cause", "", tr("drill.cause-with-link"), tr("cli.leave-out"), missing=True))
     offer, seed = options.strategy or link.strategy, parse_seed(options) or link.seed
     if backend := real_backend(options):
         if link.code or not link.level:

@@ -180,6 +180,8 @@ def _assisted_json(replay: Replay) -> dict[str, Any]:
 
 def _verified_line(result: RunResult, replay: Replay) -> str:
     outcome = tr("cli.outcome", outcome=tr(f"records.ended-{result.outcome}"), score=result.score)
+    if result.cause_forced:
+        outcome = join_names([outcome, tr("drill.forced", cause=result.cause)], "")
     if replay.went_back:
         outcome = join_names([outcome, tr("records.assisted")], "")
     return tr("cli.verified", id=result.level.id, offer=result.offer, seed=result.seed, how=outcome)

@@ -40,6 +40,7 @@ RUN_ARGUMENTS = (
     arguments.KNOB,
     arguments.SEED,
     arguments.SEED_PER,
+    arguments.CAUSE,
     arguments.MOVE,
     arguments.MOVES,
     arguments.PLAY,
@@ -106,7 +107,7 @@ def _faults_without_effect(run: HeadlessRun) -> Iterator[str]:
 def _run_with_progress(
     request: RunRequest, claims: ExpectationChecker, until_us: int | None, *, keep_trace: bool
 ) -> HeadlessRun:
-    runs = RunProgress(1 if until_us is None else 2)
+    runs = RunProgress(request.run.night_count * (1 if until_us is None else 2))
     with DelayedProgressBar(request.run.level.id, runs.fraction):
         run = play(
             request.run,

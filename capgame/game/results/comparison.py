@@ -33,15 +33,22 @@ class RunComparison(NamedTuple):
 
     @property
     def apart(self) -> tuple[str, ...]:
-        """The inputs that differ, out of "level", "night", "strategy" and "knobs", in that order."""
+        """The inputs that differ, out of "level", "night", "cause", "strategy" and "knobs", in that order."""
         old, new = self
         differs = {
             "level": old.level != new.level,
             "night": canonical_seed(old.seed) != canonical_seed(new.seed),
+            "cause": old.cause != new.cause and canonical_seed(old.seed) == canonical_seed(new.seed),
             "strategy": old.offer != new.offer,
             "knobs": old.knobs != new.knobs,
         }
         return tuple(name for name, differ in differs.items() if differ)
+
+    @property
+    def differs_in_a_scenario(self) -> bool:
+        """Whether any scenario of a drill differs. `second` compares only the worst."""
+        old, new = ([scenario.digest for scenario in result.scenarios] for result in self)
+        return old != new
 
     @property
     def second(self) -> int | None:

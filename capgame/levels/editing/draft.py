@@ -145,7 +145,8 @@ class LevelDraft:
 
     def _load(self, keys: Mapping[str, Any]) -> Level:
         with _without_positions():
-            return load_text(replace_keys(self.level.source, {**self._keys, **keys}), self.level.path)
+            level = load_text(replace_keys(self.level.source, {**self._keys, **keys}), self.level.path)
+        return draw_night(replace(level, forced=self.level.forced)) if self.level.forced else level
 
 
 def _takes_too_long(level: Level) -> bool:

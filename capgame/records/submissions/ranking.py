@@ -21,7 +21,7 @@ from capgame.errors import CapgameError, Undecided
 from capgame.game.decisions import describe_decisions, unoffered_knobs
 from capgame.game.puzzles import defence as attack_defence
 from capgame.game.results.schema import RunResult
-from capgame.game.runs import ScoredRun
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import is_earlier_edition
@@ -149,7 +149,8 @@ def _verify_if_small(replay: Replay) -> ScoredRun:
         estimate_events,  # imported late: only rankings need it
     )
 
-    if estimate_events(load_replay_level(replay)) > JUDGED_EVENTS_MAX:
+    planned = PlannedRun(load_replay_level(replay), replay.choices)
+    if planned.night_count * estimate_events(planned.loaded_level) > JUDGED_EVENTS_MAX:
         raise _too_long_error(replay)
     return verify(replay, traced=False)
 
@@ -290,7 +291,8 @@ def _sort_key(run: _Run) -> tuple[bool, int, int]:
     """A stopped run has not lost yet, so it sorts after finished ones."""
     if attack := run.judged.attack:
         return not attack.broke, attack.price, 0
-    return run.result.outcome == RunOutcome.PENDING, -run.result.score, len(run.result.moves_done)
+    move_count = sum(len(night.moves_done) for night in run.result.scenarios or (run.result,))
+    return run.result.outcome == RunOutcome.PENDING, -run.result.score, move_count
 
 
 def _check_assignment(entry: JudgedRecording, assignment: Assignment, owners: dict[str, str]) -> JudgedRecording:
@@ -309,7 +311,9 @@ def _check_assignment(entry: JudgedRecording, assignment: Assignment, owners: di
 
 
 def _unassigned_reason(entry: JudgedRecording, result: RunResult, assignment: Assignment) -> str:
-    """Say how the run's level or seed differs from those assigned to everyone, or return ""."""
+    """Say how the run's level, seed or cause differs from those assigned to everyone, or return ""."""
+    if result.cause_forced:
+        return tr("drill.not-ranked", cause=result.cause)
     level = assignment.level
     if level and result.level.hash != level.hash and not (entry.attacked and entry.level == level.id):
         return tr("records.not-assigned-level", level=entry.level, assigned=_level_label(level))
@@ -363,11 +367,13 @@ def _note_duplicates(judged: Sequence[JudgedRecording]) -> Iterator[tuple[Judged
     for entry in judged:
         note = ""
         if entry.result:
-            who, script = entry.recording.who, (entry.level, *entry.result.script)
+            who = entry.recording.who
+            moves = entry.result.runbook or entry.result.script
+            script = (entry.level, *moves)
             run = (entry.result.history_digest, str(entry.result.events), *script)
             if run in runs:
                 note = tr("records.same-run", other=runs[run])
-            elif script in scripts and entry.result.moves:
+            elif script in scripts and moves:
                 note = tr("records.same-moves", other=scripts[script])
             runs.setdefault(run, who)
             scripts.setdefault(script, who)

@@ -56,7 +56,9 @@ def _describe_stars(report: DebriefView) -> str:
 
 
 def _play_caveat(report: DebriefView) -> str:
-    """Return a note if the player left early or only watched, else ""."""
+    """Return a note if the player left early, chose the cause or only watched, else ""."""
     if report.left_at is not None:
         return tr("report.you-left", left=format_clock(report.left_at, tenths=False))
+    if report.forced_cause:
+        return tr("drill.not-a-score", cause=report.forced_cause)
     return tr("report.left-alone") if report.watched else ""

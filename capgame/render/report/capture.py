@@ -107,7 +107,8 @@ class CapturedRun:
         """What follows `capgame` to play the same night, or "" if the reader doesn't have the level."""
         if not self.level.shipped:
             return ""
-        return shell.join(["play", pinned_name(self.level), "--seed", self.result.seed.strip()])
+        cause = ["--cause", self.result.cause] if self.result.cause_forced else []
+        return shell.join(["play", pinned_name(self.level), "--seed", self.result.seed.strip(), *cause])
 
     @property
     def commands(self) -> list[str]:

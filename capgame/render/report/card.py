@@ -22,6 +22,7 @@ from capgame.values.units import format_fraction
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.timeline.finished import result_timeline
 from capgame.views.wording.designs import describe_design
+from capgame.views.wording.scenarios import describe_scenario
 
 WIDTH = 1200
 HEIGHT = 630
@@ -62,7 +63,7 @@ def _heading_elements(captured: CapturedRun) -> Iterator[str]:
     yield _svg_text(MARGIN, 172, title, min(76.0, 1_300 / max(1, text_width(title))), font_weight="700")
     subtitle = tr("pages.card-how", offer=result.offer, count=len(result.moves_done), seed=result.seed.strip())
     yield _svg_text(MARGIN, 220, clip_middle(subtitle, 60, 30), 27, DARK_PALETTE.muted)
-    decisions = " · ".join(_describe_decisions(captured.scored))
+    decisions = " · ".join(filter(None, [describe_scenario(result), *_describe_decisions(captured.scored)]))
     yield _svg_text(MARGIN, 250, clip_middle(decisions, 95, 20), 20, DARK_PALETTE.muted)
     right = WIDTH - MARGIN
     yield _svg_text(right, 172, str(result.score), 96, font_weight="700", text_anchor="end")

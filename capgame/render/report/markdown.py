@@ -11,6 +11,7 @@ from capgame.render.report import overview
 from capgame.render.report.answer_times import answer_times
 from capgame.render.report.capture import CapturedRun
 from capgame.render.report.design import describe_distances
+from capgame.render.report.scenarios import scenario_table
 from capgame.render.report.trade_off import comparison_lines, comparison_text
 from capgame.runtime.file_kinds import with_checksum_comment
 from capgame.values.units import format_clock
@@ -35,6 +36,7 @@ def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") 
         ["# " + tr("pages.incident", title=escape_markdown(tr_prose(captured.level.title)))],
         [escape_markdown(overview.introduction(captured))],
         [escape_markdown(overview.story(captured))],
+        _scenario_table(captured),
         *([f"## {part.heading}", "", *_bullets(part.lines)] for part in overview.opening_sections(captured)),
         *_spoiler_parts(captured),
         [_heading("pages.impact"), "", *_meter_table(captured)],
@@ -117,6 +119,13 @@ def _meter_table(captured: CapturedRun) -> Iterator[str]:
 def _impact_lines(captured: CapturedRun) -> list[str]:
     bar = final_ledger_bar(captured.scored) if captured.items else None
     return list(_bullets([bar.text if bar else "", describe_hidden_costs(captured.scored)]))
+
+
+def _scenario_table(captured: CapturedRun) -> list[str]:
+    table = [_table_row(*row) for row in scenario_table(captured.scored)]
+    if not table:
+        return []
+    return [_heading("drill.scenarios-title"), "", table[0], "|---|---:|---:|---|", *table[1:]]
 
 
 def _answer_time_parts(captured: CapturedRun) -> Iterator[list[str]]:

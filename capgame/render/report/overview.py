@@ -29,6 +29,7 @@ from capgame.views.wording.correctness import (
     format_cost,
     name_unit,
 )
+from capgame.views.wording.scenarios import describe_scenario
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +60,8 @@ def introduction(captured: CapturedRun) -> str:
     """Return what the report is about, whether the level is somebody's own, and whether the player had help."""
     own = "" if captured.level.shipped else tr("overview.own-level")
     assisted = tr("overview.assisted") if captured.went_back else ""
-    return join_sentences(tr("overview.about", night=captured.result.seed.strip()), own, assisted)
+    about = tr("overview.about", night=captured.result.seed.strip())
+    return join_sentences(about, describe_scenario(captured.result), own, assisted)
 
 
 def opening_sections(captured: CapturedRun, *, has_rows: bool = False) -> tuple[Section, ...]:

@@ -11,6 +11,7 @@ from capgame.render.report.answer_times import answer_times
 from capgame.render.report.capture import CapturedRun
 from capgame.render.report.html import Markup, escape_html, html_table
 from capgame.render.report.result_rows import best_known_html, report_table
+from capgame.render.report.scenarios import scenario_table
 from capgame.render.report.trade_off import comparison_lines, comparison_svg
 from capgame.views.debrief.meters import final_ledger_bar
 
@@ -19,6 +20,11 @@ def opening(captured: CapturedRun) -> Markup:
     parts = overview.opening_sections(captured, has_rows=True)
     sections = (_section(part.heading, _list("ul", part.lines)) for part in parts)
     return Markup("".join(sections) + _ledger(captured))
+
+
+def scenarios_section(captured: CapturedRun) -> Markup:
+    table = scenario_table(captured.scored)
+    return Markup(_section(tr("drill.scenarios-title"), html_table(*table)) if table else "")
 
 
 def answer_times_section(captured: CapturedRun) -> Markup:

@@ -203,6 +203,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
         "rows": runs_html(report_table(captured)),
         "story": overview.story(captured),
         "opening": overview_html.opening(captured),
+        "scenarios": overview_html.scenarios_section(captured),
         "answer_times": overview_html.answer_times_section(captured),
         "chart_and_lesson": overview_html.chart_and_lesson(captured),
         "fog": tr("pages.fog") if level.cluster.fog else "",

@@ -13,12 +13,14 @@ from capgame.i18n import in_level_words, join_sentences, punctuate, tr, tr_prose
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
-from capgame.render.text import hanging_indent, pad, text_width, wrap_document
+from capgame.render.report.scenarios import scenario_table
+from capgame.render.text import hanging_indent, pad, text_width, to_printable, wrap_document
 from capgame.values.units import WHOLE_PPM
 from capgame.views.account.items import describe_omitted, describe_theorem, leading_items
 from capgame.views.debrief.ending import describe_broken_limits
 from capgame.views.debrief.meters import FinalMeter, final_meters
 from capgame.views.debrief.notes import describe_first_case, names_sessions, result_items
+from capgame.views.wording.scenarios import describe_scenario
 
 PAGE_WIDTH = 80
 USUAL_ITEMS = 3
@@ -44,8 +46,8 @@ def title_lines(run: ScoredRun) -> list[str]:
 
 
 def result_lines(run: ScoredRun, account: Account, max_items: int | None = None) -> list[str]:
-    """Return what follows a line with the outcome: what broke, the meters and the largest items."""
-    lines = [*_product_lines(run.result), *wrap_text(describe_broken_limits(run))]
+    """Return what follows a line with the outcome: any scenarios, what broke, the meters and the largest items."""
+    lines = [*_scenario_lines(run), *_product_lines(run.result), *wrap_text(describe_broken_limits(run))]
     lines += ["", *meter_lines(run)]
     if account.items:
         lines += ["", *item_lines(run, account, max_items)]
@@ -109,6 +111,20 @@ def wrap_text(text: str) -> list[str]:
 
 def join_paragraphs(*paragraphs: Sequence[str]) -> str:
     return "\n\n".join("\n".join(lines) for lines in paragraphs if lines)
+
+
+def _scenario_lines(run: ScoredRun) -> list[str]:
+    """Return a drill's table and which scenario the other lines are about, or the mark of a forced cause."""
+    note = wrap_text(describe_scenario(run.result))
+    table = [[to_printable(cell) for cell in row] for row in scenario_table(run)]
+    if not table:
+        return note
+    widths = [max(map(text_width, column)) for column in zip(*table, strict=True)]
+    lines = []
+    for name, uptime, correctness, outcome in table:
+        figures = (pad(uptime, widths[1], str.rjust), pad(correctness, widths[2], str.rjust))
+        lines.append("  ".join([pad(name, widths[0]), *figures, outcome]))
+    return ["", *lines, "", *note]
 
 
 def _product_lines(result: RunResult) -> list[str]:

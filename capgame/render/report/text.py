@@ -54,7 +54,7 @@ def debrief_text(run: ScoredRun, summary: DebriefSummary, fewest: str = "", *, a
     return join_paragraphs(
         [*title_lines(run), *result_lines(run, summary.account, max_items)],
         _design_lines(run),
-        _fault_lines(run),
+        [*_cause_lines(run), *_fault_lines(run)],
         [*_move_lines(run.result), *_note_lines(run, summary, fewest)],
         [tr("cli.digest", digest=run.result.digest)] if run.result.digest else [],  # a run on real servers has none
     )
@@ -73,6 +73,10 @@ def _design_lines(run: ScoredRun) -> list[str]:
         cells = [pad(figure, width, str.rjust) for figure, width in zip(figures, widths[1:], strict=True)]
         lines.append(sanitize("  ".join(["", pad(name, widths[0]), *cells])))
     return lines
+
+
+def _cause_lines(run: ScoredRun) -> list[str]:
+    return wrap_text(tr("drill.cause", cause=run.result.cause)) if run.result.cause else []
 
 
 def _fault_lines(run: ScoredRun) -> list[str]:

@@ -7,13 +7,11 @@ Only the verb and the number of arguments are checked here; `validation.py` chec
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterator
 
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import languages, tr, using_language
 from capgame.sim.moves.verbs import HOME, VERBS, Move, MoveArgument, Verb
-from capgame.values.page_instants import resolve_page_instant
 from capgame.values.units import parse_shown_instant
 
 EXAMPLE_MOVE = "16s route eu n1"
@@ -81,23 +79,6 @@ def split_script(text: str) -> Iterator[tuple[int, str]]:
     for number, line in enumerate(_LINE_END.split(text), start=1):
         if moves := _without_label(line.partition("#")[0].strip()):
             yield from ((number, move) for move in _BETWEEN_MOVES.split(moves))
-
-
-def parse_move_script(text: str, name: str, rings: Sequence[int] = ()) -> tuple[Move, ...]:
-    """Parse the timed moves of the file `name`, as `split_script` finds them.
-
-    `rings` are the times of the night's pages, which lines may refer to. Raises BadInput, listing every invalid line.
-    """
-    moves: list[Move] = []
-    problems: list[Problem] = []
-    for number, command in split_script(text):
-        try:
-            moves.append(parse_timed_move(resolve_page_instant(command, rings)))
-        except BadInput as error:
-            problems += [replace(problem, where=f"{name}:{number}") for problem in error.problems]
-    if problems:
-        raise BadInput(*problems)
-    return tuple(moves)
 
 
 def _reject_time_at_end(text: str, thing: str) -> None:

@@ -12,9 +12,12 @@ from typing import TYPE_CHECKING, Any
 from textual.screen import Screen
 
 from capgame.game.config import configure_run
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.index import with_pack_of
 from capgame.levels.level import Level
+from capgame.levels.nights import night_cause
+from capgame.levels.scenarios import is_whole_drill
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.runtime.saves_folder import saves_folder
@@ -84,6 +87,8 @@ def launch_game(
         app.campaign = Campaign(chosen, progress, seed=seed)
     if is_visit:
         app.campaign.mark_received(against)
+    if is_whole_drill(chosen) and not notice:
+        notice = tr("drill.one-scenario-on-screen", cause=night_cause(chosen, seed).name)
     if notice:
         app.call_later(app.notify, notice, severity="warning", timeout=NOTICE_S, markup=False)
     if backend:

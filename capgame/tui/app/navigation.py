@@ -615,7 +615,7 @@ class Navigator:
         run = campaign.results.best_run(campaign.key) or previous_best  # an older save may have no run
         earlier = campaign.results.tries(campaign.key)
         achievements: tuple[Achievement, ...] = ()
-        if not (message.watched or message.left or self._borrowed):
+        if not (message.watched or message.left or self._borrowed or result.cause_forced):
             samples = None if message.played is None else message.played.race.samples
             achievements = campaign.record_result(result, samples, went_back=message.went_back)
             forget_kept_shift(self._progress, campaign.level, result.seed)

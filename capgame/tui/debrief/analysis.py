@@ -247,7 +247,7 @@ class DebriefAnalysis:
 
     async def _find_distinction(self, table: PlayTable, known: Sequence[RunChoices]) -> Distinction | None:
         """Return the run's distinction, if it has won without help and no known play scores more."""
-        if self.watched or self._left or self._went_back:
+        if self.watched or self._left or self._went_back or self.result.cause_forced:
             return None
         known_score = await find_matched_score(table, self._view.yours, known)
         return None if known_score is None else Distinction(self.result.seed, self.result.score, known_score)

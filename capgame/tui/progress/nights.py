@@ -6,7 +6,7 @@ Rules:
 2. A requested night is used for the first attempt.
 3. A player's very first shift uses the level's own seed. So does the first on each text of a level that is not
    shipped, because that is the night on which its author has tested it.
-4. An attack always uses the night that it was made for.
+4. An attack always uses the night that it was made for, and a drill its own seed.
 5. The choice page shows the night's limits and forecast, so that night is reserved as the page opens. Its shift ends
    the reservation, even a watched one, whose result reveals the night.
 """
@@ -79,11 +79,11 @@ class NightPicker:
         return not level.shipped and self._progress.table(TESTED_SAVE_KEY).get(level_key(level)) != _checksum(level)
 
     def _new_night(self, level: Level) -> str:
-        """Return a seed: the level's own for an attack, a new player or an untested text, or else a random one.
+        """Return a seed: the level's own for an attack, a drill, a new player or an untested text; else a random one.
 
         A random night avoids recent hidden causes, and is one of the level's checked nights if possible.
         """
-        if level.is_attack:
+        if level.is_attack or level.drill:
             return level.seed
         if self._is_first or self._is_untested(level):
             self._next_number()  # marks the first night as drawn

@@ -121,8 +121,10 @@ async def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
 
 
 def _played_run(replay: Replay, options: PlayerOptions, result: RunResult | None = None) -> PlayedRun:
-    """Convert a verified replay to a run that can be looked back at and resumed."""
-    past = RewindableRun.of(PlannedRun(load_replay_level(replay), replay.choices), replay.until_us)
+    """Convert a verified replay to a run that can be looked back at and resumed; for a drill, its worst scenario."""
+    level = load_replay_level(replay)
+    planned = PlannedRun(level, replay.choices) if result is None else ScoredRun(level, result).planned
+    past = RewindableRun.of(planned, replay.until_us)
     return PlayedRun.of_script(past, options, result)
 
 

@@ -33,7 +33,10 @@ class DiffSide:
 @wire("Diff", "second sides apart")
 @dataclass(frozen=True, slots=True)
 class RunDiff:
-    """`second` is the first second that differs, counted from 1, or None if nothing differs."""
+    """`second` is the first second that differs, counted from 1, or None if none does.
+
+    For a drill, that is in its worst scenario. If only the others differ, `setup_differences` has "scenarios".
+    """
 
     second: int | None
     sides: tuple[DiffSide, DiffSide]
@@ -45,7 +48,8 @@ def diff_results(result: RunResult, other: RunResult) -> RunDiff:
     second = runs.second
     setup_differences = runs.apart
     if second is None:
-        return RunDiff(None, (_diff_side(result, 0, (), ()), _diff_side(other, 0, (), ())), ())
+        elsewhere = ("scenarios",) if runs.differs_in_a_scenario else ()
+        return RunDiff(None, (_diff_side(result, 0, (), ()), _diff_side(other, 0, (), ())), elsewhere)
     sides = (
         _diverged_side(result, other, second, started_differently=bool(setup_differences)),
         _diverged_side(other, result, second, started_differently=bool(setup_differences)),

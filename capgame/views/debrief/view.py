@@ -28,6 +28,7 @@ from capgame.levels.campaign import position_label
 from capgame.levels.level import Level
 from capgame.levels.nights import night_cause
 from capgame.levels.offer_names import display_order, offer_names_by_product
+from capgame.levels.scenarios import scenario_names
 from capgame.levels.sections.offers import Offer
 from capgame.values.units import WHOLE_PPM
 from capgame.views.account.items import ItemView
@@ -163,6 +164,7 @@ class DebriefView:
     achievements: tuple[tuple[str, str], ...] = ()
     cause: str = ""  # tonight's hidden cause, in a level with several
     other_causes: int = 0
+    forced_cause: str = ""  # its name; such a run never counts
     rewound: bool = False  # the player rewound, so the stars are drawn hollow
     in_place_of_score: str | None = None  # how far a loss was from a win, if the cap on its score hides that
 
@@ -174,7 +176,7 @@ class DebriefView:
     @property
     def new_best(self) -> bool:
         better = self.best is None or WinScore(self.stars, self.score) > self.best
-        return self.outcome == "won" and not self.watched and better
+        return self.outcome == "won" and not (self.watched or self.forced_cause) and better
 
     @property
     def outranked_score(self) -> int:
@@ -203,7 +205,7 @@ def debrief_view(
     account = account or Account()
     end = describe_ending(run)
     outcome = TrialOutcome(result)
-    first_win = result.won and best is None and not watched
+    first_win = result.won and best is None and not (watched or result.cause_forced)
     offers = offer_views(run, unlocked, fresh=first_win)
     return DebriefView(
         title=tr_prose(level.title),
@@ -243,7 +245,8 @@ def debrief_view(
         hints=tuple(map(tr_prose, level.hints)),
         achievements=achievements,
         cause=tr_prose(night_cause(level, result.seed).was) if level.causes else "",
-        other_causes=max(0, len(level.causes) - 1),
+        other_causes=max(0, len(scenario_names(level)) - 1),
+        forced_cause=result.cause if result.cause_forced else "",
         rewound=went_back,
     )
 

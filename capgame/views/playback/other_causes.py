@@ -5,32 +5,46 @@ from __future__ import annotations
 from capgame.analyses.account.investigation import observed_account
 from capgame.analyses.reruns.crashes import reporting_crash
 from capgame.analyses.reruns.steps import Steps
+from capgame.game.headless import HeadlessRun
 from capgame.game.runs import ScoredRun
-from capgame.i18n import punctuate, tr_prose
-from capgame.levels.nights import night_cause
-from capgame.levels.scenarios import force_cause
+from capgame.game.scenarios import in_each_scenario
+from capgame.i18n import join_sentences, punctuate, tr_prose
+from capgame.levels.level import Level
+from capgame.levels.nights import night_cause, with_all_causes
+from capgame.sim.nemesis.descriptions import fault_label
 from capgame.views.account.items import count_harm, with_product
 from capgame.views.debrief.other_causes import CauseOutcome
 
 
 def rerun_with_each_cause(scored: ScoredRun) -> Steps[tuple[CauseOutcome, ...]]:
-    """Rerun the moves under every cause of the level, tonight's first.
+    """Rerun the moves in every scenario of the level, tonight's first.
 
     The moves keep their times, because the player could not have told the causes apart.
     """
     level = scored.loaded_level
-    tonight = night_cause(level, scored.result.seed)
-    choices = scored.choices
+    runs = in_each_scenario(level, scored.choices)
     outcomes = []
-    for cause in (tonight, *(other for other in level.causes if other != tonight)):
+    for choices in runs:
         with reporting_crash(level):
-            run = choices.run(force_cause(level, cause.name), traced=False)
-        (third_star,) = level.third_stars([cause.name]) if len(level.stars_on_any_night) > 2 else (0,)
-        rerun = run.result
-        worst = observed_account(run).main_item
-        cost = punctuate("{}.", with_product(worst, count_harm(worst))) if worst else ""
-        outcomes.append(
-            CauseOutcome(tr_prose(cause.was), cause == tonight, rerun.won, rerun.stars, rerun.score, cost, third_star)
-        )
+            run = choices.run(level, traced=False)
+        outcomes.append(_describe_outcome(run, scored.level))
         yield None
-    return tuple(outcomes)
+    return tuple(sorted(outcomes, key=lambda outcome: not outcome.tonight))
+
+
+def _describe_outcome(run: HeadlessRun, tonight: Level) -> CauseOutcome:
+    night = run.config.level
+    result = run.result
+    third_star = night.stars_at[1] if len(night.stars_on_any_night) > 2 else 0
+    worst = observed_account(run).main_item
+    cost = punctuate("{}.", with_product(worst, count_harm(worst))) if worst else ""
+    is_tonight = (night.cause, night.faults) == (tonight.cause, tonight.faults)
+    return CauseOutcome(_describe_scenario(night), is_tonight, result.won, result.stars, result.score, cost, third_star)
+
+
+def _describe_scenario(night: Level) -> str:
+    """Return the sentence of the night's cause, and the fault whose alternative the scenario decides."""
+    cause = tr_prose(night_cause(night).was) if night.causes else ""
+    if night.forced is None or night.forced.fault is None:
+        return cause
+    return join_sentences(cause, punctuate("{}.", fault_label(with_all_causes(night).faults[night.forced.fault])))

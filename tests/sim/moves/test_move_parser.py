@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from capgame.errors import BadInput
 from capgame.sim.moves import VERBS, Move, parse_move
-from capgame.sim.moves.parser import parse_move_script, parse_timed_move
+from capgame.sim.moves.parser import parse_timed_move, split_script
 from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 
@@ -49,16 +49,7 @@ def test_scripted_move_needs_a_time() -> None:
 
 def test_a_script_is_one_move_a_line() -> None:
     text = "# the reference\n16s route eu n1  # at the page\n\n42s route eu home\n"
-    assert parse_move_script(text, "moves.txt") == (
-        Move("route", ("eu", "n1"), 16_000_000),
-        Move("route", ("eu", "home"), 42_000_000),
-    )
-
-
-def test_all_invalid_script_lines_are_reported_with_their_numbers() -> None:
-    with pytest.raises(BadInput) as refused:
-        parse_move_script("route eu n1\n16s route eu n1\n20s rout eu n1", "moves.txt")
-    assert [problem.where for problem in refused.value.problems] == ["moves.txt:1", "moves.txt:3"]
+    assert list(split_script(text)) == [(2, "16s route eu n1"), (4, "42s route eu home")]
 
 
 WORDS = st.from_regex(r"[a-z][a-z0-9.-]{0,8}", fullmatch=True)
