@@ -31,6 +31,7 @@ class RunFixture(Protocol):
         until: TimeSpan | None = None,
         backend: str | None = None,
         play: str | None = None,
+        cause: str | None = None,
     ) -> Result: ...
 
 
@@ -47,4 +48,5 @@ class StartFixture(Protocol):
         moves: Sequence[str] | None = (),
         faults: Sequence[FaultSource] | None = (),
         play: str | None = None,
+        cause: str | None = None,
     ) -> Game: ...

@@ -67,9 +67,10 @@ def test_an_argument_holds_one_move_or_several(value, moves):
     assert list(split_inline_moves([value])) == moves
 
 
-def test_an_error_names_its_line_whatever_the_line_ends():
-    with pytest.raises(BadInput, match=r"moves\.txt:3"):
-        lines_of("8s freeze n3\r\rnotes: 9s thaw n3")
+def test_an_error_names_its_line_whatever_the_line_ends(tmp_path):
+    script = tmp_path / "moves.txt"
+    script.write_bytes(b"8s route eu n1\r\rnotes: 9s route eu home")
+    assert "moves.txt:3" in capgame("run", "first-cut", "--moves", str(script)).stderr
 
 
 @pytest.mark.slow

@@ -227,7 +227,7 @@ def test_replay_from_newer_rules_is_undecided(text: str, rules: int) -> None:
 
 def test_replay_in_a_newer_format_is_undecided() -> None:
     with pytest.raises(Undecided, match=quote("records.newer").pattern):
-        parse_replay("capgame replay 2\nanything", "mine")
+        parse_replay("capgame replay 3\nanything", "mine")
 
 
 def test_replay_from_older_rules_verifies_or_is_unverified(run: HeadlessRun, text: str) -> None:

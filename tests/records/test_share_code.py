@@ -179,7 +179,7 @@ def test_text_without_a_code_is_rejected_with_advice(text: str) -> None:
 
 
 def test_code_from_newer_rules_or_format_is_undecided(code: str) -> None:
-    for text in (spelled(b"whatever", rules=RULES_VERSION + 1), spelled(b"", rules=99), code.replace("cap1:", "cap2:")):
+    for text in (spelled(b"whatever", rules=RULES_VERSION + 1), spelled(b"", rules=99), code.replace("cap1:", "cap4:")):
         with pytest.raises(Undecided, match=quote("records.newer").pattern):
             decode_run(text)
 

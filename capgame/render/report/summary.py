@@ -36,11 +36,16 @@ class DebriefSummary:
 
 
 def summarize_run(run: HeadlessRun, advice: str | None = None) -> DebriefSummary:
-    """Summarize a run. A caller that measures the known plays itself passes their `advice`."""
+    """Summarize a run. A caller that measures the known plays itself passes their `advice`.
+
+    A drill gets no advice, because what does better in its worst scenario may lose another.
+    """
     with using_level_words(run.config.level.words):
+        stale_reads = count_allowed_stale_reads(run.session.services)
+        if run.result.scenarios:
+            return DebriefSummary(account_of(run), allowed_stale_reads=stale_reads)
         if advice is None:
             advice = run_inline(partial(_find_better_play, run))
-        stale_reads = count_allowed_stale_reads(run.session.services)
         luck = describe_luck(finish(play_other_nights(ScoredRun.of(run))))
         return DebriefSummary(account_of(run), advice, luck, stale_reads)
 

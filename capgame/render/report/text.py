@@ -43,8 +43,9 @@ def report_without_command(run: HeadlessRun, summary: DebriefSummary | None = No
     fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
     if summary is None:
         summary = summarize_run(run)
-        # This is for the author who ran the level, and so is not in the reports that players share.
-        summary = replace(summary, advice=summary.advice or describe_weaker_model(run, summary.account))
+        if not (summary.advice or run.result.scenarios):
+            # This is for the author who ran the level, and so is not in the reports that players share.
+            summary = replace(summary, advice=describe_weaker_model(run, summary.account))
     return debrief_text(ScoredRun.of(run), summary, fewest, all_items=all_items)
 
 

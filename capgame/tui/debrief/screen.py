@@ -150,6 +150,8 @@ class DebriefScreen(WidgetScreen):
             return Span(f"{tr('screens.not-counted')} {self.report.score}", "muted")
         if self.shows_details:
             return verdict_text(self.report)
+        if self.report.forced_cause:
+            return Span(tr("drill.not-a-score", cause=self.report.forced_cause), "muted")
         return gain_text(self.report, self._findings.last_score)
 
     def compose_body(self) -> ComposeResult:

@@ -1,0 +1,28 @@
+"""A forced cause in the game: it is played and marked, and leaves no score."""
+
+import pytest
+
+from capgame.levels.scenarios import force_cause
+from capgame.records.progress import Progress
+from capgame.tui.progress.nights import NightPicker
+from tests.support.drills import NAMED_CAUSES, NAMED_DRILL, level_of
+from tests.support.players import playing
+from tests.support.quotes import quote
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("cause", "counts"), [("west-down", False), ("calm", True)])
+async def test_a_won_shift_is_saved_only_under_the_cause_of_its_seed(tmp_path, cause, counts):
+    level = force_cause(level_of(NAMED_CAUSES), cause)
+    async with playing(tmp_path, size=(80, 24), level=level, analysed=False) as player:
+        played = player.shift.attempt.past.choices.run(player.shift.config.level).result
+        assert (played.cause, played.won) == (cause, True)
+        await player.end_with(played)
+        assert (quote("drill.not-a-score", cause=cause) in player.text) != counts
+    assert Progress(tmp_path).best(level.id).won == counts
+
+
+def test_every_attempt_at_a_drill_has_its_own_seed(tmp_path):
+    level = level_of(NAMED_DRILL + "seed: OAK\n")
+    nights = NightPicker(Progress(tmp_path), {})
+    assert [nights.next(level) for _ in range(3)] == ["OAK"] * 3
