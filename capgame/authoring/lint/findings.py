@@ -9,6 +9,7 @@ from capgame.analyses.reruns.outcome import TrialOutcome, TrialOutcomes
 from capgame.errors import BadInput, with_advice
 from capgame.game.results.schema import RunResult, SloResult
 from capgame.game.runs import ScoredRun
+from capgame.game.scenarios import severity
 from capgame.game.shell_commands import command_for_result
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.level import Level
@@ -56,11 +57,12 @@ def finding_for_run(
     note: bool = False,
     advice: str = "",
 ) -> LintFinding:
-    """Return a finding that describes how a run ended, with the command to rerun it."""
+    """Return a finding that describes how a run ended, with the command to rerun it, or a drill's worst scenario."""
     if outcome.crash is not None:
         happened = tr("crashes.happened", reason=outcome.crash.reason)
         return LintFinding(rule, where or level.path, tried, happened, outcome.crash.command, note, CRASH_ADVICE)
-    command = command_for_result(ScoredRun(level, outcome.result))
+    worst = max(outcome.result.scenarios, key=severity, default=outcome.result)
+    command = command_for_result(ScoredRun(level, worst))
     return LintFinding(rule, where or level.path, tried, describe_ending(outcome.result), command, note, advice)
 
 
@@ -79,9 +81,12 @@ def crash_findings(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFindin
 
 
 def describe_ending(result: RunResult) -> str:
-    """Describe a run's score or the reasons for its loss, and any moves that were refused."""
+    """Describe a run's score or the reasons for its loss, a drill's worst scenario, and any moves that were refused."""
     refused = [tr("linter.refused", line=move.line, why=move.why) for move in result.moves if move.refused]
-    return tr("words.semicolon").join([_describe_win(result) if result.won else _describe_loss(result), *refused])
+    ending = _describe_win(result) if result.won else _describe_loss(result)
+    if result.scenarios:
+        ending = tr("lint.in-worst-scenario", ending=ending, scenario=result.cause)
+    return tr("words.semicolon").join([ending, *refused])
 
 
 def _describe_win(result: RunResult) -> str:

@@ -17,6 +17,7 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.features import level_features
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
+from capgame.levels.nights import with_all_causes
 
 LEFT_ALONE_LABEL = tr_lazy("linter.by-itself")
 FREE_LUNCH_LEVELS_MIN = 3  # winning all of fewer levels is fine: two may be about that strategy
@@ -80,7 +81,7 @@ def pack_warnings(
 def _outcomes_by_strategy(level: Level, outcomes: TrialOutcomes) -> Iterator[tuple[str, str, TrialOutcome]]:
     """Yield the strategy, the play's name and the outcome of each idle run and play, once for each strategy in it."""
     named_trials = [(LEFT_ALONE_LABEL, trial) for trial in idle_trials(level)]
-    named_trials += [(play.name, trial_of_play(level, play)) for play in level.plays]
+    named_trials += [(play.name, trial_of_play(level, play)) for play in level.plays if not play.scenario]
     for play_name, trial in named_trials:
         offer = next(offer for offer in level.offers if offer.name == trial.offer)
         for strategy in dict.fromkeys(part.strategy for _, part in offer.parts or ((offer.name, offer),)):
@@ -108,9 +109,9 @@ def _find_levels_without_novelty(levels: Sequence[Level]) -> Iterator[LintFindin
     """
     seen: defaultdict[str, set[object]] = defaultdict(set)
     for level in sorted(levels, key=lambda level: (level.act, level.number, level.id)):
-        features = {(feature.sort, feature.name) for feature in level_features(level)} | {
-            fault.word for fault in level.faults
-        }
+        faults = with_all_causes(level).faults if level.drill else level.faults
+        features: set[object] = {(feature.sort, feature.name) for feature in level_features(level)}
+        features |= {fault.word for fault in faults}
         if features <= seen[level.campaign] and not level.lesson.choice:
             advice = tr("linter.nothing-new")
             yield _warning("nothing-new", level.path, level.id, advice)

@@ -4,6 +4,7 @@
 - A rule is skipped if another already reports the cause. For example, a losing reference play is not also tried late.
 - A level without `lesson` opts out of the rules about losing, since a tutorial may be impossible to lose.
 - If the lesson is the choice of strategy, the `choice` rule replaces the rules that demand a harder shift.
+- A trial of a drill is judged by its worst scenario. The rules against one play for every cause skip a drill.
 """
 
 from __future__ import annotations
@@ -17,10 +18,18 @@ from capgame.analyses.reruns.outcome import TrialOutcome, TrialOutcomes
 from capgame.analyses.reruns.trials import make_trial, trial_of_play
 from capgame.authoring.lint.choice_rule import choice_trials, judge_choice
 from capgame.authoring.lint.findings import LintFinding, finding_for_run, finding_for_unwanted_win
-from capgame.authoring.lint.promises import THIRD_STAR_MIN, Promises, advise_easier, advise_harder, advise_raising
+from capgame.authoring.lint.lesson_rule import judge_lesson, lesson_trials
+from capgame.authoring.lint.promises import (
+    THIRD_STAR_MIN,
+    Promises,
+    advise_easier,
+    advise_harder,
+    advise_raising,
+    scenario_outcomes,
+)
+from capgame.authoring.lint.scenarios import level_in_scenario, worst_case_trials
 from capgame.authoring.lint.variations import (
     OTHER_NIGHTS,
-    PLAN_LESSON,
     REACTION_TIME_US,
     cause_blind_trials,
     delayed_moves,
@@ -35,9 +44,9 @@ from capgame.authoring.lint.variations import (
     precedes_surprise,
     reference_play,
     route_all_to_one_node_trials,
+    scored_plays,
     single_move_trials,
     timed_moves,
-    trial_without_lesson,
     uses_lesson,
 )
 from capgame.errors import BadInput, with_advice
@@ -45,18 +54,19 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import RunChoices
 from capgame.game.operator.rules import check_move
 from capgame.game.shell_commands import quoted_file_arguments
-from capgame.i18n import join_with_and, tr, tr_lazy
+from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.editing.found_plays import found_play_names
 from capgame.levels.forecast import BEFORE_SHIFT, forecast_at, reveals_night
 from capgame.levels.level import Level
-from capgame.levels.nights import cause_for_seed, draw_night, seeds_with_cause
-from capgame.levels.paging import page_calls, page_times
+from capgame.levels.nights import draw_night
+from capgame.levels.paging import console_opens_at, page_calls, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
-from capgame.levels.scenarios import force_cause
+from capgame.levels.scenarios import force_cause, nights_by_scenario
+from capgame.levels.sections.causes import IF_KEY, OR_KEYWORD
 from capgame.levels.sections.plays import Play
-from capgame.levels.yaml.writer import format_flow
+from capgame.levels.timed_moves import moves_on_night
 from capgame.sim.moves import VERBS, parse_move
-from capgame.sim.moves.parser import parse_timed_move, split_command
+from capgame.sim.moves.parser import split_command
 from capgame.values.units import SECOND_US, format_duration, format_seconds
 
 GOOD_NIGHTS_MIN = 8  # the reference must earn three stars on this many of the other nights
@@ -105,19 +115,19 @@ def _judge_robust(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
     play = winning_reference(level, outcomes)
     if play is None:
         return
-    results = [outcomes[trial] for trial in robustness_trials(level, outcomes)]
+    trials = list(robustness_trials(level, outcomes))
+    results = [outcomes[trial] for trial in trials]
     won = sum(outcome.won for outcome in results)
     three_stars = sum(outcome.stars == 3 for outcome in results)
-    worst = min(results, key=lambda outcome: outcome.score)
+    worst = min(trials, key=lambda trial: outcomes[trial].score)
     if min(won, three_stars) < GOOD_NIGHTS_MIN:
-        tried = tr("linter.other-nights", seeds=OTHER_NIGHTS, won=won, third=three_stars)
-        yield finding_for_run(
-            level, "robust", tr("linter.not-robust", tried=tried, enough_seeds=GOOD_NIGHTS_MIN), worst, where=play.where
-        )
+        tally = tr("linter.other-nights", seeds=OTHER_NIGHTS, won=won, third=three_stars)
+        tried = tr("linter.not-robust", tried=tally, enough_seeds=GOOD_NIGHTS_MIN, seed=worst.seed)
+        yield finding_for_run(level, "robust", tried, outcomes[worst], where=play.where)
     elif won < len(results):
         lost = tr("linter.loses", count=len(results), lost=len(results) - won)
-        tried = tr("linter.unlucky", lost=lost)
-        yield finding_for_run(level, "robust", tried, worst, where=play.where, note=True)
+        tried = tr("linter.unlucky", lost=lost, seed=worst.seed)
+        yield finding_for_run(level, "robust", tried, outcomes[worst], where=play.where, note=True)
 
 
 def night_statistics(level: Level, outcomes: TrialOutcomes) -> NightStatistics | None:
@@ -202,6 +212,14 @@ def _needs_causes(level: Level, _: TrialOutcomes) -> str:
     return "" if level.causes else tr("lint.skip-no-causes")
 
 
+def _needs_no_drill(level: Level, _: TrialOutcomes) -> str:
+    return tr("lint.skip-drill") if level.drill else ""
+
+
+def _needs_early_console(level: Level, _: TrialOutcomes) -> str:
+    return tr("lint.skip-drill-pages") if level.drill else ""
+
+
 def _needs_later_act(level: Level, _: TrialOutcomes) -> str:
     return "" if level.act > 1 else tr("lint.skip-first-act")
 
@@ -226,6 +244,7 @@ class LintRule:
     advice: str
     run_to_end: bool = True  # False if the rule only needs to know whether a trial wins
     requirements: tuple[Requirement, ...] = ()
+    drill_advice: str = ""  # replaces `advice` in a drill
 
     def skip_reason(self, level: Level, outcomes: TrialOutcomes) -> str:
         """Return why the rule cannot be evaluated for this level, or "" if it can."""
@@ -235,8 +254,9 @@ class LintRule:
 
     def findings(self, level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
         """Yield the rule's findings, with advice appended to all but notes."""
+        usual_advice = self.drill_advice if level.drill and self.drill_advice else self.advice
         for finding in self.judge(level, outcomes):
-            advice = finding.advice or _search_advice(level, finding) or self.advice
+            advice = finding.advice or _search_advice(level, finding) or usual_advice
             wants_numbers = finding.unwanted_win or not finding.advice
             numbers = _score_advice(level, outcomes, finding) if wants_numbers else ""
             if numbers:
@@ -278,38 +298,57 @@ def _score_advice(level: Level, outcomes: TrialOutcomes, finding: LintFinding) -
 
 
 def _reference_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
-    return [trial_of_play(level, play) for play in _reference_per_cause(level)]
-
-
-def _reference_per_cause(level: Level) -> list[Play]:
-    """Return the reference play on its own night, and on one night for each other cause."""
     play = reference_play(level)
-    return [] if play is None else list(play_per_cause(level, play).values())
+    return [] if play is None else [trial_of_play(level, variant) for variant in scored_plays(level, play).values()]
 
 
-def _label_with_cause(level: Level, play: Play, label: str) -> str:
-    return f"{label} ({cause_for_seed(level, play.seed).name})" if level.causes else label
+def _reference_per_cause(level: Level) -> dict[str, Play]:
+    play = reference_play(level)
+    return {} if play is None else play_per_cause(level, play)
+
+
+def _label_with_cause(label: str, cause: str) -> str:
+    return f"{label} ({cause})" if cause else label
 
 
 def _judge_winnable(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
-    if reference_play(level) is None:
+    reference = reference_play(level)
+    if reference is None:
         yield LintFinding("winnable", level.path, tr("linter.the-reference-named"), tr("linter.no-reference"))
-    for play in _reference_per_cause(level):
-        yield from _judge_reference_run(level, play, outcomes[trial_of_play(level, play)])
+        return
+    for cause, play in scored_plays(level, reference).items():
+        outcome = outcomes[trial_of_play(level, play)]
+        if outcome.stars < 3:
+            tried = _label_with_cause(tr("linter.the-reference-play"), cause)
+            yield finding_for_run(level, "winnable", tried, outcome, where=play.where)
+    early = _judge_early_drill_moves(level, reference) if level.drill else _judge_early_moves(level)
+    yield from dict.fromkeys(early)  # scenarios may share a move
 
 
-def _judge_reference_run(level: Level, play: Play, outcome: TrialOutcome) -> Iterable[LintFinding]:
-    if outcome.stars < 3:
-        tried = _label_with_cause(level, play, tr("linter.the-reference-play"))
-        yield finding_for_run(level, "winnable", tried, outcome, where=play.where)
-    for at, move in timed_moves(level, play):
-        if latest_page_time(level, at, play.seed) is not None:  # a move at its instant is fair: the clock pauses
-            continue
-        tried = tr("linter.reference-move", line=move.line)
-        if not is_forewarned(level, at, play.seed):
-            yield LintFinding("winnable", play.where, tried, tr("linter.before-page"))
-        elif precedes_surprise(level, at, play.seed):  # only the author knows which fault the move is for
-            yield LintFinding("winnable", play.where, tried, tr("linter.before-surprise"), is_note=True)
+def _judge_early_moves(level: Level) -> Iterable[LintFinding]:
+    for play in _reference_per_cause(level).values():
+        scenario = level_in_scenario(level, play.scenario)
+        for at, move in timed_moves(level, play):
+            if latest_page_time(scenario, at, play.seed) is not None:  # a move at its instant is fair: the clock pauses
+                continue
+            tried = tr("linter.reference-move", line=move.line)
+            if not is_forewarned(scenario, at, play.seed):
+                yield LintFinding("winnable", play.where, tried, tr("linter.before-page"))
+            elif precedes_surprise(scenario, at, play.seed):  # only the author knows which fault the move is for
+                yield LintFinding("winnable", play.where, tried, tr("linter.before-surprise"), is_note=True)
+
+
+def _judge_early_drill_moves(level: Level, play: Play) -> Iterable[LintFinding]:
+    """Report the moves that every scenario refuses. One that only a calm scenario refuses does no harm."""
+    nights = nights_by_scenario(level, play.seed).values()
+    for line in play.moves:
+        if not any(_is_made_after_page(night, line) for night in nights):
+            tried = tr("linter.reference-move", line=line)
+            yield LintFinding("winnable", play.where, tried, tr("lint.never-made"), advice=tr("lint.time-from-page"))
+
+
+def _is_made_after_page(night: Level, line: str) -> bool:
+    return any((move.at or 0) >= console_opens_at(night) for move in moves_on_night(night, [line]))
 
 
 def _late_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
@@ -318,7 +357,11 @@ def _late_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
 
 def delayed_reference_trials(level: Level) -> list[RunChoices]:
     """Return the reference with a slow player's timing, for each cause where all moves still fit in the shift."""
-    return [trial for play in _reference_per_cause(level) for trial in _slow_plays(level, play)]
+    return [trial for play in _plays_with_moves(level).values() for trial in _slow_plays(level, play)]
+
+
+def _plays_with_moves(level: Level) -> dict[str, Play]:
+    return {cause: play for cause, play in _reference_per_cause(level).items() if play.moves}
 
 
 def _slow_plays(level: Level, play: Play) -> list[RunChoices]:
@@ -330,10 +373,10 @@ def _slow_plays(level: Level, play: Play) -> list[RunChoices]:
 
 def _judge_in_time(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     is_note = reveals_night(level)
-    for play in _reference_per_cause(level):
+    for cause, play in _plays_with_moves(level).items():
         tried = tr(
             "linter.answering-late",
-            play=_label_with_cause(level, play, tr("linter.the-reference")),
+            play=_label_with_cause(tr("linter.the-reference"), cause),
             late=format_duration(REACTION_TIME_US),
         )
         if not (trials := _slow_plays(level, play)):
@@ -353,19 +396,24 @@ def _loss_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     return idle_trials(level) if level.lesson.without else []
 
 
+def _left_alone_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
+    return [trial for idle in _loss_trials(level, outcomes) for trial in worst_case_trials(level, idle, outcomes)]
+
+
 def _judge_left_alone(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     """Yield a finding for each run without moves that should lose but wins."""
-    for trial in _loss_trials(level, outcomes):
-        if outcomes[trial].won:
-            tried = tr("linter.idle", offer=trial.offer)
-            finding = finding_for_unwanted_win(level, "left-alone", tried, outcomes[trial])
-            yield replace(finding, advice=_idle_win_advice(level, outcomes, trial))
+    for idle in _loss_trials(level, outcomes):
+        if outcomes[idle].won:
+            finding = finding_for_unwanted_win(level, "left-alone", tr("linter.idle", offer=idle.offer), outcomes[idle])
+            yield replace(finding, advice=_idle_win_advice(level, outcomes, idle))
 
 
 def _idle_win_advice(level: Level, outcomes: TrialOutcomes, idle: RunChoices) -> str:
     """Return advice for a win that a longer fault would not prevent, or else ""."""
     if _lacks_faults(level):
         return tr("linter.add-faults")
+    if lost := [trial.cause for trial in worst_case_trials(level, idle, outcomes) if not outcomes[trial].won]:
+        return tr("lint.lucky-night-advice", lost=join_names(lost))
     if level.products:
         return ""
     play = winning_reference(level, outcomes)
@@ -387,57 +435,23 @@ def _needs_move_advice(level: Level) -> str:
     return tr("linter.allows-no-move")
 
 
-def _lesson_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
-    play = reference_play(level)
-    return [] if play is None or not level.lesson.without else [trial_without_lesson(level, play)]
-
-
-def _no_lesson_advice(level: Level) -> str:
-    """Suggest what the reference play does, since a lesson about anything else would fail this rule."""
-    play = reference_play(level)
-    trial = trial_of_play(level, play) if play else make_trial(level)
-    if trial.knobs and not trial.moves:
-        return tr("linter.no-plan-lesson-advice")
-    if not trial.moves and (play or not level.moves.allow) and len(level.offers) > 1:
-        return tr("linter.no-choice-lesson-advice")
-    verbs = dict.fromkeys(parse_timed_move(text).verb for text in trial.moves)
-    return tr("linter.no-lesson-advice", verbs=", ".join(verbs) or "MOVE")
-
-
-def _other_lesson_advice(level: Level, reference: RunChoices) -> str:
-    """Name the lesson that fits a reference play which doesn't use the level's own. Return "" if none fits."""
-    lesson: dict[str, object] = {}
-    if reference.moves:
-        lesson["without"] = [*dict.fromkeys(parse_timed_move(text).verb for text in reference.moves)]
-    elif reference.knobs:
-        lesson["without"] = "plan"
-    if level.lesson.choice or (not lesson and len(level.offers) > 1):
-        lesson["choice"] = "on"
-    return tr("linter.other-lesson", lesson=format_flow(lesson)) if lesson else ""
-
-
-def _judge_lesson(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
-    """Yield a finding if the reference play doesn't use the lesson or wins without it, and a note if there is none."""
-    if not (level.lesson.without or level.lesson.choice):
-        yield LintFinding("lesson", level.path, tr("linter.no-lesson"), _no_lesson_advice(level), is_note=True)
-    for trial in _lesson_trials(level, outcomes):
-        play = reference_play(level)
-        assert play is not None, "there is a trial only if there is a reference"
-        omitted = tr("linter.its-plan") if level.lesson.without == PLAN_LESSON else join_with_and(level.lesson.without)
-        if trial == trial_of_play(level, play):
-            tried = tr("linter.without", what=omitted)
-            advice = _other_lesson_advice(level, trial)
-            yield LintFinding("lesson", play.where, tried, tr("linter.same-play"), advice=advice)
-        elif outcomes[trial].won:
-            yield finding_for_unwanted_win(
-                level, "lesson", tr("linter.without", what=omitted), outcomes[trial], where=play.where
-            )
-
-
 def _trick_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
     """Return simple scripts that should not win. Those that use the lesson's own moves are allowed to."""
     tried = [*route_all_to_one_node_trials(level), *single_move_trials(level)] if level.lesson.without else []
-    return [*_loss_trials(level, outcomes), *(trial for trial in tried if not uses_lesson(level, trial))]
+    tricks = [trial for trial in tried if not uses_lesson(level, trial)]
+    if level.drill:
+        tricks = [*_limit_to_lost_scenarios(level, tricks, outcomes)]
+    return [*_loss_trials(level, outcomes), *tricks]
+
+
+def _limit_to_lost_scenarios(level: Level, tricks: Iterable[RunChoices], known: TrialOutcomes) -> Iterator[RunChoices]:
+    """Give a drill's tricks an `if` for the scenarios that their offer loses when idle. The others need no move."""
+    for trick in tricks:
+        idle = known.get(make_trial(level, offer=trick.offer))
+        if idle is None or idle.summary is None or idle.won:
+            continue
+        condition = f" {OR_KEYWORD} ".join(result.cause for result in idle.result.scenarios if not result.won)
+        yield replace(trick, moves=tuple(f"{move} {IF_KEY} {condition}" for move in trick.moves))
 
 
 def _judge_tricks(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
@@ -464,16 +478,14 @@ def _judge_foresight(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFind
 
 def _cause_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
     play = winning_reference(level, outcomes)
-    return (
-        [trial for trials in cause_blind_trials(level, play).values() for trial in trials]
-        if play and level.causes
-        else []
-    )
+    if play is None or level.drill or not level.causes:
+        return []
+    return [trial for trials in cause_blind_trials(level, play).values() for trial in trials]
 
 
 def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     play = winning_reference(level, outcomes)
-    if play is None or not level.causes:
+    if play is None or level.drill or not level.causes:
         return
     yield from _guessed_knobs(level, play)
     is_planned = reveals_night(level)  # then there is nothing to diagnose, and the stars tell the plans apart
@@ -484,7 +496,9 @@ def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
                 continue
             is_note = is_planned and costs_a_star
             tried = tr("lint.one-answer", cause=name) if name else tr("lint.all-answers")
-            yield LintFinding("causes", play.where, tried, tr("lint.wins-with-every-cause"), is_note=is_note)
+            advice = "" if any(trial.moves for trial in trials) else tr("lint.one-design-advice")
+            happened = tr("lint.wins-with-every-cause")
+            yield LintFinding("causes", play.where, tried, happened, is_note=is_note, advice=advice)
     first_pages = {
         tuple(call.says for call in page_calls(force_cause(level, cause.name))[:1]) for cause in level.causes
     }
@@ -496,8 +510,7 @@ def _guessed_knobs(level: Level, play: Play) -> Iterable[LintFinding]:
     """Yield a finding if the play sets other knobs under two causes that look alike on the choice page."""
     knobs = dict(play.knobs_by_cause)
     for cause in knobs:
-        night = draw_night(level, next(seeds_with_cause(level, cause)))
-        possible = forecast_at(night, BEFORE_SHIFT).causes
+        possible = forecast_at(force_cause(level, cause), BEFORE_SHIFT).causes
         if other := next((name for name in possible if knobs[name] != knobs[cause]), None):
             happened = tr("lint.knobs-are-a-guess", cause=cause, other=other)
             yield LintFinding("causes", play.where, "knobs-by-cause", happened, advice=tr("lint.reveal-the-cause"))
@@ -506,7 +519,7 @@ def _guessed_knobs(level: Level, play: Play) -> Iterable[LintFinding]:
 
 def _blind_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
     play = winning_reference(level, outcomes)
-    if play is None or level.act == 1 or level.lesson.choice or not level.lesson.without:
+    if play is None or level.drill or level.act == 1 or level.lesson.choice or not level.lesson.without:
         return []
     return fixed_timing_trials(level, play)
 
@@ -526,17 +539,23 @@ def _judge_blind(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]
 
 
 def _judge_quiet_end(level: Level, _: TrialOutcomes) -> Iterable[LintFinding]:
-    """Note a long stretch after the last page and the last move, in which the player can only watch."""
-    for play in _reference_per_cause(level):
-        last = max((*page_times(draw_night(level, play.seed)), *(at for at, _ in timed_moves(level, play))), default=0)
-        if level.duration_us - last > QUIET_END_MAX_US:
-            quiet = tr(
-                "lint.quiet-for", time=format_seconds(level.duration_us - last), most=format_seconds(QUIET_END_MAX_US)
-            )
-            yield LintFinding(
-                "quiet-end", level.path, _label_with_cause(level, play, tr("lint.the-end")), quiet, is_note=True
-            )
-            return
+    """Note a long stretch after the last page and the last move, in which the player can only watch.
+
+    A drill's scenarios share one duration, which has to fit the one that is busy for longest.
+    """
+    quiet_us = {cause: _quiet_end_us(level, play) for cause, play in _reference_per_cause(level).items()}
+    too_long = [cause for cause in quiet_us if quiet_us[cause] > QUIET_END_MAX_US]
+    if not too_long or (level.drill and len(too_long) < len(quiet_us)):
+        return
+    cause = min(too_long, key=quiet_us.__getitem__) if level.drill else too_long[0]
+    happened = tr("lint.quiet-for", time=format_seconds(quiet_us[cause]), most=format_seconds(QUIET_END_MAX_US))
+    yield LintFinding("quiet-end", level.path, _label_with_cause(tr("lint.the-end"), cause), happened, is_note=True)
+
+
+def _quiet_end_us(level: Level, play: Play) -> int:
+    pages = page_times(draw_night(level_in_scenario(level, play.scenario), play.seed))
+    moves = (at for at, _ in timed_moves(level, play))
+    return level.duration_us - max((*pages, *moves), default=0)
 
 
 def _play_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
@@ -566,23 +585,28 @@ def _judge_hints(level: Level, _: TrialOutcomes) -> Iterable[LintFinding]:
         yield LintFinding("hints", level.path, f"`{text}`", reason)
 
 
-def _star_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
-    return [*idle_trials(level), *(trial_of_play(level, play) for play in level.plays)]
+def _star_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
+    starred = _idle_trials_with_three_stars(level, outcomes)
+    elsewhere = (trial for idle in starred for trial in worst_case_trials(level, idle, outcomes))  # for the advice
+    return [*idle_trials(level), *(trial_of_play(level, play) for play in level.plays), *elsewhere]
+
+
+def _idle_trials_with_three_stars(level: Level, outcomes: TrialOutcomes) -> list[RunChoices]:
+    # Choosing the right offer may be all that such a level asks, but then one of its plays must be that run.
+    chosen = {trial_of_play(level, play) for play in level.plays} if level.lesson.choice else set()
+    unclaimed = (trial for trial in idle_trials(level) if trial not in chosen)
+    return [trial for trial in unclaimed if trial in outcomes and outcomes[trial].stars == 3]
 
 
 def _judge_stars(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     """Yield a finding for each idle run or play with three stars that it doesn't claim, then notes on low stars."""
-    # Choosing the right offer may be all that such a level asks, but then one of its plays must be that run.
-    chosen = {trial_of_play(level, play) for play in level.plays} if level.lesson.choice else set()
-    for trial in idle_trials(level):
-        if outcomes[trial].stars == 3 and trial not in chosen:
-            advice = _idle_win_advice(level, outcomes, trial) or _needs_move_advice(level)
-            yield finding_for_run(
-                level, "stars", tr("linter.left-alone", offer=trial.offer), outcomes[trial], advice=advice
-            )
+    for idle in _idle_trials_with_three_stars(level, outcomes):
+        advice = _idle_win_advice(level, outcomes, idle) or _needs_move_advice(level)
+        yield finding_for_run(level, "stars", tr("linter.left-alone", offer=idle.offer), outcomes[idle], advice=advice)
     for play in level.plays:
         claimed = play.name == REFERENCE_PLAY or set(THREE_STAR_CLAIMS) & set(play.expect)
-        if outcomes[trial_of_play(level, play)].stars == 3 and not claimed:
+        is_scored = not play.scenario  # one scenario is never a drill's score
+        if outcomes[trial_of_play(level, play)].stars == 3 and is_scored and not claimed:
             tried = tr("linter.no-third-star", name=play.name)
             yield finding_for_run(level, "stars", tried, outcomes[trial_of_play(level, play)], where=play.where)
     yield from _note_low_stars(level, outcomes)
@@ -610,14 +634,13 @@ def _ceiling_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
 
 
 def _judge_ceilings(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
-    for trial in idle_trials(level):
-        if outcomes[trial].crash:
-            continue
-        limits = outcomes[trial].result.uptime.ceilings
+    finished = (outcomes[trial] for trial in idle_trials(level) if not outcomes[trial].crash)
+    for outcome in scenario_outcomes(finished):
+        limits = outcome.result.uptime.ceilings
         shares = [share for share in (limits.majority, limits.one_history, limits.any_replica) if share is not None]
         if shares != sorted(shares):
             tried = "majority <= one-history <= any-replica: " + ", ".join(f"{share:.4f}" for share in shares)
-            yield finding_for_run(level, "ceilings", tried, outcomes[trial])
+            yield finding_for_run(level, "ceilings", _label_with_cause(tried, outcome.result.cause), outcome)
 
 
 LINT_RULES = (
@@ -639,7 +662,7 @@ LINT_RULES = (
     LintRule(
         "left-alone",
         tr_lazy("linter.nobody-wins-idle"),
-        _loss_trials,
+        _left_alone_trials,
         _judge_left_alone,
         tr_lazy("linter.idle-advice"),
         requirements=(_needs_lesson,),
@@ -647,8 +670,8 @@ LINT_RULES = (
     LintRule(
         "lesson",
         tr_lazy("linter.lesson"),
-        _lesson_trials,
-        _judge_lesson,
+        lesson_trials,
+        judge_lesson,
         tr_lazy("linter.lesson-advice"),
         run_to_end=False,
         requirements=(_needs_lesson, _needs_winning_reference),
@@ -678,7 +701,7 @@ LINT_RULES = (
         _judge_foresight,
         tr_lazy("linter.foresight-advice"),
         run_to_end=False,
-        requirements=(_needs_lesson, _needs_no_foresight_waiver),
+        requirements=(_needs_early_console, _needs_lesson, _needs_no_foresight_waiver),
     ),
     LintRule(
         "robust",
@@ -687,6 +710,7 @@ LINT_RULES = (
         _judge_robust,
         tr_lazy("linter.robust-advice"),
         requirements=(_needs_winning_reference,),
+        drill_advice=tr_lazy("lint.drill-robust-advice"),
     ),
     LintRule(
         "causes",
@@ -695,7 +719,7 @@ LINT_RULES = (
         _judge_causes,
         tr_lazy("linter.causes-advice"),
         run_to_end=False,
-        requirements=(_needs_causes, _needs_winning_reference),
+        requirements=(_needs_no_drill, _needs_causes, _needs_winning_reference),
     ),
     LintRule(
         "blind",
@@ -704,7 +728,13 @@ LINT_RULES = (
         _judge_blind,
         tr_lazy("linter.by-heart-advice"),
         run_to_end=False,
-        requirements=(_needs_later_act, _needs_lesson, _needs_no_choice_lesson, _needs_winning_reference),
+        requirements=(
+            _needs_no_drill,
+            _needs_later_act,
+            _needs_lesson,
+            _needs_no_choice_lesson,
+            _needs_winning_reference,
+        ),
     ),
     LintRule(
         "quiet-end", tr_lazy("linter.quiet-end"), _no_trials, _judge_quiet_end, "", requirements=(_needs_reference,)

@@ -5,25 +5,25 @@ The reference is the play named `reference`, the author's proof that the level c
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import islice
 
-from capgame.analyses.reruns.trials import make_trial, trial_of_play
+from capgame.analyses.reruns.trials import make_trial, trial_of_play, trial_on_night
 from capgame.analyses.space import useful_first_moves
-from capgame.errors import BadInput
+from capgame.authoring.lint.scenarios import level_in_scenario, trial_per_scenario, written_choices
 from capgame.game.headless import RunChoices
 from capgame.levels.forecast import forecast_at, is_foretold
 from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
-from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, draw_night, resolve_play, seeds_with_cause
+from capgame.levels.nights import NIGHT_SEEDS, draw_night, resolve_play, seeds_with_cause
 from capgame.levels.paging import console_opens_at, fault_page_time, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.levels.scenarios import force_cause, nights_by_scenario
 from capgame.levels.sections.plays import Play
+from capgame.levels.timed_moves import parse_written_move
 from capgame.sim.moves import Move, MoveKind
 from capgame.sim.moves.parser import parse_timed_move
-from capgame.values.page_instants import resolve_page_instant
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US, format_duration
 
@@ -40,7 +40,7 @@ def reference_play(level: Level) -> Play | None:
 
 
 def timed_moves(level: Level, play: Play) -> list[tuple[int, Move]]:
-    """Return a play's moves with their times in microseconds, in time order."""
+    """Return a play's moves with their times in microseconds, in time order. A drill's play needs a scenario."""
     moves = [parse_timed_move(text) for text in trial_of_play(level, play).moves]
     return [(move.at or 0, move) for move in moves]
 
@@ -85,6 +85,7 @@ def delayed_moves(level: Level, play: Play, *, plans_ahead: bool = False) -> lis
     its time too, and so does an undo: they respond to the heal, which comes no later for a slow player. With
     `plans_ahead`, so do the moves that answer the forecast.
     """
+    level = level_in_scenario(level, play.scenario)
     delays: dict[int | None, int] = {None: 0}
     moved: list[Move] = []
     for at, move in timed_moves(level, play):
@@ -116,19 +117,24 @@ def other_night_trials(level: Level, play: Play) -> list[RunChoices]:
 
 def _seeds_cycling_causes(level: Level) -> Iterable[str]:
     """Return seeds that cycle through the causes. The first cause comes last, since the level's own seed has it."""
-    if not level.causes:
+    if level.drill or not level.causes:
         return NIGHT_SEEDS
     seeds_per_cause = [seeds_with_cause(level, cause.name) for cause in (*level.causes[1:], level.causes[0])]
     return (seed for seeds in zip(*seeds_per_cause, strict=False) for seed in seeds)
 
 
 def play_per_cause(level: Level, play: Play) -> dict[str, Play]:
-    """Return the play on one night for each cause, including its own. Without causes, the only key is ""."""
-    if not level.causes:
-        return {"": play}
-    own_cause = cause_for_seed(level, play.seed).name
-    seeds = {cause.name: next(seeds_with_cause(level, cause.name)) for cause in level.causes if cause.name != own_cause}
-    return {own_cause: play, **{name: resolve_play(level, play, seed) for name, seed in seeds.items()}}
+    """Return the play in each scenario, by name, with clock times. Without scenarios, the only key is ""."""
+    plays = {}
+    for name, trial in trial_per_scenario(level, written_choices(level, play)).items():
+        variant = resolve_play(level_in_scenario(level, name), play, trial.seed)  # its design may depend on the cause
+        plays[name] = replace(variant, moves=trial.moves, scenario=trial.cause)
+    return plays
+
+
+def scored_plays(level: Level, play: Play) -> dict[str, Play]:
+    """Return the runs of a play that each get a score: one for each scenario, or a whole drill under the key ""."""
+    return {"": play} if level.drill else play_per_cause(level, play)
 
 
 def fixed_timing_trials(level: Level, play: Play) -> list[RunChoices]:
@@ -141,29 +147,17 @@ def cause_blind_trials(level: Level, play: Play) -> dict[str, list[RunChoices]]:
     """Return trials of a player who reads the pages but never diagnoses the cause.
 
     Each cause's name maps to the moves for that cause, tried under every cause. The key "" has all causes' moves
-    combined.
+    combined. A script that several causes share appears only under the first.
     """
-    plays = play_per_cause(level, play)
-    scripts = {name: variant.moves for name, variant in plays.items()}
-    scripts[""] = tuple(dict.fromkeys(move for moves in scripts.values() for move in moves))
-    trials = {}
-    for name, moves in scripts.items():
-        plan = plays.get(name, play)
-        blind = (replace(variant, strategy=plan.strategy, knobs=plan.knobs) for variant in plays.values())
-        trials[name] = [_trial_with_playable_moves(level, variant, moves) for variant in blind]
+    seed = play.seed or level.seed
+    fixes = {cause.name: resolve_play(force_cause(level, cause.name), play, seed) for cause in level.causes}
+    fixes[""] = replace(play, moves=tuple(dict.fromkeys(move for fix in fixes.values() for move in fix.moves)))
+    trials: dict[str, list[RunChoices]] = {}
+    for name, fix in fixes.items():
+        blind = [*trial_per_scenario(level, replace(trial_of_play(level, fix), moves=fix.moves)).values()]
+        if blind not in trials.values():
+            trials[name] = blind
     return trials
-
-
-def _trial_with_playable_moves(level: Level, play: Play, moves: Sequence[str]) -> RunChoices:
-    """Return the play with these moves, except those whose page does not ring or that fall after the shift."""
-    pages = page_times(draw_night(level, play.seed))
-    playable = []
-    for text in moves:
-        with suppress(BadInput):
-            move = parse_timed_move(resolve_page_instant(text, pages))
-            if (move.at or 0) < level.duration_us:
-                playable.append(text)
-    return trial_of_play(level, replace(play, moves=tuple(playable)))
 
 
 def trial_without_lesson(level: Level, play: Play) -> RunChoices:
@@ -171,7 +165,7 @@ def trial_without_lesson(level: Level, play: Play) -> RunChoices:
     trial = trial_of_play(level, play)
     if level.lesson.without == PLAN_LESSON:
         return replace(trial, knobs=())
-    kept = tuple(text for text in trial.moves if parse_timed_move(text).verb not in level.lesson.without)
+    kept = tuple(text for text in trial.moves if parse_written_move(level, text).verb not in level.lesson.without)
     return replace(trial, moves=kept)
 
 
@@ -185,10 +179,21 @@ def route_all_to_one_node_trials(level: Level) -> Iterator[RunChoices]:
     if MoveKind.ROUTE not in level.moves.allow:
         return
     groups = [region.name for region in level.cluster.regions if region.clients]
-    at = format_duration(console_opens_at(level))
+    at = _at_page(1) if level.drill else format_duration(console_opens_at(level))
     for idle in idle_trials(level):
         for node in level.cluster.nodes:
-            yield replace(idle, moves=tuple(f"{at} route {group} {node}" for group in groups))
+            yield trial_on_night(level, replace(idle, moves=tuple(f"{at} route {group} {node}" for group in groups)))
+
+
+def page_instants(level: Level) -> list[str]:
+    """Return the instant of each page as a move writes it. A drill has as many as its scenario with the most."""
+    nights = nights_by_scenario(level).values() if level.drill else [level]
+    count = max(len(page_times(night)) for night in nights)
+    return [_at_page(number) for number in range(1, count + 1)]
+
+
+def _at_page(number: int) -> str:
+    return f"page {number} + 0s"
 
 
 def single_move_trials(level: Level) -> Iterator[RunChoices]:
@@ -202,9 +207,9 @@ def single_move_trials(level: Level) -> Iterator[RunChoices]:
     )
     for idle in bases:
         moves = [move for move in useful_first_moves(level, idle.offer) if move.verb not in level.lesson.without]
-        for page_time in page_times(level):
+        for instant in page_instants(level):
             for move in moves:
-                yield replace(idle, moves=(replace(move, at=page_time).line,))
+                yield trial_on_night(level, replace(idle, moves=(f"{instant} {move.text}",)))
 
 
 def opening_move_trials(level: Level) -> Iterator[RunChoices]:
@@ -212,7 +217,7 @@ def opening_move_trials(level: Level) -> Iterator[RunChoices]:
 
     Yields nothing if the console opens only at the first page.
     """
-    if console_opens_at(level):
+    if level.drill or console_opens_at(level):
         return
     yield from route_all_to_one_node_trials(level)
     for offer in level.offers:
@@ -224,5 +229,10 @@ def opening_move_trials(level: Level) -> Iterator[RunChoices]:
         yield replace(trial, moves=tuple(replace(parse_timed_move(text), at=0).line for text in trial.moves))
 
 
+def move_verbs(level: Level, choices: RunChoices) -> list[str]:
+    """Return the verbs of the moves, each once. The moves may have pages and conditions."""
+    return [*dict.fromkeys(parse_written_move(level, text).verb for text in choices.moves)]
+
+
 def uses_lesson(level: Level, trial: RunChoices) -> bool:
-    return any(parse_timed_move(text).verb in level.lesson.without for text in trial.moves)
+    return any(verb in level.lesson.without for verb in move_verbs(level, trial))
