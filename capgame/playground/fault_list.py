@@ -66,11 +66,13 @@ def reduce_to_one_cause(text: str) -> str:
     keys = {
         "id": UNNAMED_LEVEL_ID,
         "causes": None,
-        "cluster": _cluster_with_cause_rates(tree, level.cause),
+        "cluster": _cluster_with_cause_rates(tree, level.cause) if "causes" in tree else tree["cluster"],
         "faults": [_with_fixed_time(*pair) for pair in faults if _belongs_to_cause(level.cause, pair[1])] or None,
         "pages": [_with_fixed_time(*pair) for pair in pages if _belongs_to_cause(level.cause, pair[1])] or None,
         "plays": [_play_without_cause(*pair) for pair in plays if not pair[1].seed] or None,
     }
+    if level.drill:  # the claims of its plays are about all scenarios
+        keys |= {"drill": None, "plays": None, "lesson": None}
     if (window := level.moves.refund_window) and (window.opens or window.closes):  # the faults get new numbers
         times = {"from": format_duration(window.from_us), "until": format_duration(window.until_us)}
         keys["moves"] = {**cast("RawKeys", tree["moves"]), "refund-window": times}

@@ -2,10 +2,12 @@
 
 import pytest
 
+from capgame.levels.loader import load_text
 from capgame.levels.scenarios import force_cause
+from capgame.playground.opening import playground_text
 from capgame.records.progress import Progress
 from capgame.tui.progress.nights import NightPicker
-from tests.support.drills import NAMED_CAUSES, NAMED_DRILL, level_of
+from tests.support.drills import NAMED_CAUSES, NAMED_DRILL, SHORTHAND_DRILL, level_of
 from tests.support.players import playing
 from tests.support.quotes import quote
 
@@ -15,6 +17,7 @@ from tests.support.quotes import quote
 async def test_a_won_shift_is_saved_only_under_the_cause_of_its_seed(tmp_path, cause, counts):
     level = force_cause(level_of(NAMED_CAUSES), cause)
     async with playing(tmp_path, size=(80, 24), level=level, analysed=False) as player:
+        await player.press("enter")
         played = player.shift.attempt.past.choices.run(player.shift.config.level).result
         assert (played.cause, played.won) == (cause, True)
         await player.end_with(played)
@@ -26,3 +29,9 @@ def test_every_attempt_at_a_drill_has_its_own_seed(tmp_path):
     level = level_of(NAMED_DRILL + "seed: OAK\n")
     nights = NightPicker(Progress(tmp_path), {})
     assert [nights.next(level) for _ in range(3)] == ["OAK"] * 3
+
+
+@pytest.mark.parametrize("text", [NAMED_DRILL, SHORTHAND_DRILL])
+def test_a_drill_opens_in_the_playground_as_an_ordinary_level(text):
+    opened = load_text(playground_text(text + "plays: [{name: a, expect: [outcome is lost]}]\n"))
+    assert (opened.drill, opened.causes, opened.plays) == (False, (), ())

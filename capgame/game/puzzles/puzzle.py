@@ -133,7 +133,19 @@ def _prepare_level(level: Level, strategy: str, knobs: Mapping[str, str]) -> Lev
     duration_us = (
         level.duration_us if level.puzzle_spec is not None else min(level.duration_us, DEFAULT_DURATION_MAX_US)
     )
-    removed_keys = ("causes", "faults", "pages", "forecast", "moves", "plan", "plays", "lesson", "debrief", "chair")
+    removed_keys = (
+        "causes",
+        "drill",
+        "faults",
+        "pages",
+        "forecast",
+        "moves",
+        "plan",
+        "plays",
+        "lesson",
+        "debrief",
+        "chair",
+    )
     keys = {**dict.fromkeys(removed_keys), "duration": format_duration(duration_us)}
     if level.placement is not None:
         return _with_fixed_design(level, keys, strategy, knobs)

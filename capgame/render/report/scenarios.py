@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from capgame.game.results.schema import RunResult
 from capgame.game.runs import ScoredRun
-from capgame.i18n import in_level_words, tr
+from capgame.i18n import in_level_words, punctuate, tr
 from capgame.records.share_text import format_outcome
 from capgame.views.debrief.meters import final_meters
 
@@ -21,7 +21,7 @@ def scenario_table(run: ScoredRun) -> list[tuple[str, ...]]:
 
 def _scenario_row(scenario: ScoredRun) -> tuple[str, ...]:
     result = scenario.result
-    meters = (f"{meter.reading.figure} ({meter.limit})" for meter in final_meters(scenario))
+    meters = (punctuate("{} ({})", meter.reading.figure, meter.limit) for meter in final_meters(scenario))
     outcome = format_outcome(result.outcome, result.stars, result.score)
     return result.cause, *meters, " · ".join([outcome, *_broken_contracts(result)])
 
