@@ -65,7 +65,8 @@ TRACE = FileKind(tr_lazy("outputs.trace"), (r'\{"index": 0, "text": ',))
 JUNIT_REPORT = FileKind(tr_lazy("outputs.junit"), (r'<\?xml [^>]*>\s*<testsuites [^>]*>\s*<testsuite name="capgame ',))
 CHART = FileKind(tr_lazy("outputs.chart"), (_SVG_TAG + r'font-family="DejaVu Sans Mono, Menlo, Consolas, ',))
 SWEEP_TABLE = FileKind(
-    tr_lazy("outputs.sweep"), (r"\W*level\W+night\W+strategy\W[^\n]*\Wwrong\W+digest\W+note[^\w\n]*\n",)
+    tr_lazy("outputs.sweep"),
+    (r"\W*level\W+night\W+strategy\W[^\n]*\Wwrong\W+digest\W+note(\W+cause\W[^\n]*\Wworst_score)?[^\w\n]*\n",),
 )
 RANKING_TABLE = FileKind(tr_lazy("outputs.ranking"), (r"\W*rank\W+who\W+score\W+(stars\W+)?outcome\W",))
 RANKING_PAGE = FileKind(tr_lazy("outputs.ranking-page"), generator=RANKING_GENERATOR)

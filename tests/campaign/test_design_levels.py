@@ -15,7 +15,7 @@ from capgame.authoring.search.messages import describe_play
 from capgame.authoring.search.tuning import Tuner
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
-from capgame.game.sweep import enumerate_play_points, sweep_seeds
+from capgame.game.sweep.plan import SweepRequest, plan_sweep, sweep_seeds
 from capgame.levels.campaign import levels_in_campaign, main_line
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
@@ -158,7 +158,7 @@ def test_a_sweep_and_the_tuner_use_each_nights_own_design():
     seeds = sweep_seeds(level, 4)
     expected = [RunChoices.of_play(resolve_play(level, play, seed)).config(level).placement for seed in seeds]
     assert len(set(expected)) == 2
-    points = enumerate_play_points(level, play, {}, len(seeds))
+    points = plan_sweep(level, SweepRequest(play=play, seeds=len(seeds))).points
     assert [level.placement.placement_in(dict(point.fixed_knobs)) for point in points] == expected
     tuner = Tuner(level, Runner(level), seeds)
     tuner.confirm([written_choices(level, play)])

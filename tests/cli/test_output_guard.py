@@ -266,6 +266,7 @@ def test_a_soak_gives_its_case_another_name_if_a_users_file_has_that_one():
         ("rank", "--csv", "rank,who,prize"),
         ("sweep", "--out", "level,night,strategy,my notes"),
         ("sweep", "--out", "level,night,strategy,outcome,stars,score,uptime,truth,wrong,digest,note,my notes"),
+        ("sweep", "--out", "level,night,strategy,wrong,digest,note,cause,rank,worst_score,my notes"),
     ],
 )
 def test_a_table_that_only_begins_like_an_output_is_the_users(command, option, header):

@@ -167,7 +167,7 @@ def test_search_reports_ordinary_runs_and_the_targets_that_it_prints(monkeypatch
         assert play["expect"] == claims[play["name"]]
 
 
-def test_sweep_reports_each_run_and_their_medians(tmp_path):
+def test_sweep_reports_each_run_with_the_worst_and_the_median(tmp_path):
     command = "sweep", "seats.yaml", "--strategies=crdt", f"--move={FREEZE[0]}", "--seeds=3", "--jobs=1"
     rows = document(*command, f"--out={tmp_path / 'runs.csv'}")["runs"]
     results = [result_of("crdt", FREEZE, seed) for seed in dict.fromkeys(row["night"] for row in rows)]
@@ -184,14 +184,22 @@ def test_sweep_reports_each_run_and_their_medians(tmp_path):
             "wrong": len(result.anomalies),
             "digest": result.digest,
             "note": "",
+            "cause": "",
+            "cause_forced": False,
+            "failed": result.uptime.late + result.uptime.refused + result.uptime.unanswered,
+            "median_us": result.latency.median_us,
+            "p99_us": result.latency.p99_us,
+            "rank": 1,
+            "worst_score": min(other.score for other in results),
         }
         for result in results
     ]
     assert_csv_equals(tmp_path / "runs.csv", rows)
-    *labels, uptime, truth, scores = table(*command)[1]
-    assert labels == ["seats", "crdt", tr("cli.won-of", won=sum(result.won for result in results), runs=3)]
-    assert [percent(uptime), percent(truth)] == [sorted(row[key] for row in rows)[1] for key in ("uptime", "truth")]
-    assert [*map(int, scores.split(", "))] == sorted(result.score for result in results)
+    offer, won, *figures = table(*command)[-1]
+    assert [offer, won] == ["crdt", tr("cli.won-of", won=sum(result.won for result in results), runs=3)]
+    worst_and_median = [share for key in ("uptime", "truth") for share in sorted(row[key] for row in rows)[:2]]
+    assert [*map(percent, figures[:4])] == worst_and_median
+    assert [*map(int, figures[4:])] == sorted(result.score for result in results)
 
 
 def test_rank_reports_each_run_best_first(tmp_path):

@@ -9,11 +9,16 @@ import pytest
 
 from capgame.cli.app import run
 from capgame.game.headless import run_level
-from capgame.game.sweep import SweepResult, enumerate_points, expand_knob_values, sweep_seeds
+from capgame.game.sweep.knob_values import expand_knob_values
+from capgame.game.sweep.plan import SweepRequest, plan_sweep, sweep_seeds
+from capgame.game.sweep.ranking import rank_designs
+from capgame.game.sweep.running import SweepResult
 from capgame.levels.catalogue import find_level
-from capgame.render.report.spreadsheet import csv_line, summarize_sweep
+from capgame.levels.placement import RegionKnob
+from capgame.render.report.spreadsheet import csv_line
 from capgame.runtime.pools.base import WorkerLost
 from capgame.strategies import STRATEGIES
+from capgame.strategies.knob import Choice, Knob
 from tests.support.command import capgame
 from tests.support.quotes import QuotableText, is_not, quote, refusal
 from tests.support.results import make_result
@@ -28,11 +33,31 @@ SMALL = Path(__file__).parents[1] / "authoring" / "lint" / "small.yaml"
         ("quorum", "r", "3,1", ["3", "1"]),
         ("quorum", "sloppy", "off..on", ["off", "on"]),
         ("quorum", "timeout", "250ms..1s", ["250ms", "300ms", "500ms", "700ms", "900ms", "1s"]),
+        ("quorum", "sloppy", "all", ["off", "on"]),
+        ("quorum", "r", "all", ["1", "2", "3"]),
+        ("raft", "reads", "all", ["log", "index", "lease", "local"]),
+        ("raft", "leader", "all", ["n1", "n2", "n3"]),
     ],
 )
 def test_knob_range_expands_to_every_value_in_it(strategy: str, knob: str, text: str, meant: list[str]) -> None:
     """For a duration, these are the knob's steps and both ends."""
     assert expand_knob_values(STRATEGIES[strategy].knobs[knob], text, ("n1", "n2", "n3")) == meant
+
+
+@pytest.mark.parametrize(
+    "knob",
+    [
+        Choice(name="acks", help="", default="one", words=("one", "all")),
+        RegionKnob(name="leader", help="", default="", regions=("east", "all")),
+    ],
+)
+def test_a_value_called_all_keeps_its_meaning(knob: Knob) -> None:
+    assert expand_knob_values(knob, "all", ("n1",)) == ["all"]
+
+
+def test_all_is_rejected_for_a_duration() -> None:
+    with refusal("sweep.too-many-values"):
+        expand_knob_values(STRATEGIES["quorum"].knobs["timeout"], "all", ())
 
 
 def test_descending_knob_range_is_rejected() -> None:
@@ -44,7 +69,7 @@ def test_sweep_has_one_run_per_combination() -> None:
     """The seeds are the level's own, followed by a fixed sequence."""
     level = find_level("r-plus-w")
     offers = [offer.name for offer in level.offers]
-    wanted = list(enumerate_points(level, offers, {"r": "1..2"}, 3))
+    wanted = plan_sweep(level, SweepRequest(knobs={"r": "1..2"}, seeds=3)).points
     assert len(wanted) == len(offers) * 2 * 3 == len({(one.offer, one.knobs, one.seed) for one in wanted})
     assert [one.seed for one in wanted[:3]] == sweep_seeds(level, 3) == sweep_seeds(level, 5)[:3]
     assert wanted[0].seed == level.seed
@@ -52,14 +77,15 @@ def test_sweep_has_one_run_per_combination() -> None:
 
 def test_offer_without_the_swept_knob_runs_once_for_comparison() -> None:
     """Its cell is empty. A knob that no offer has is rejected."""
-    level, offers = find_level("the-cart-that-came-back"), ["dynamo-lww", "raft"]
-    assert [(one.offer, one.knobs) for one in enumerate_points(level, offers, {"r": "2..3"}, 1)] == [
+    level, offers = find_level("the-cart-that-came-back"), ("dynamo-lww", "raft")
+    plan = plan_sweep(level, SweepRequest(offers, {"r": "2..3"}, seeds=1))
+    assert [(point.offer, point.knobs) for point in plan.points] == [
         ("dynamo-lww", (("r", "2"),)),
         ("dynamo-lww", (("r", "3"),)),
         ("raft", (("r", ""),)),
     ]
     with refusal(is_not("q", "console.a-knob-of", offers="dynamo-lww or raft")):
-        list(enumerate_points(level, offers, {"q": "1"}, 1))
+        plan_sweep(level, SweepRequest(offers, {"q": "1"}))
 
 
 def test_sweep_csv_row_matches_the_result_of_run(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -75,13 +101,19 @@ def test_sweep_csv_row_matches_the_result_of_run(tmp_path: Path, capsys: pytest.
 
 def test_sweep_summary_groups_the_seeds_of_a_setting() -> None:
     """A run without a result isn't counted."""
-    level = find_level("r-plus-w")
-    ran = [
-        SweepResult(point, make_result(score=score))
-        for point, score in zip(enumerate_points(level, ["two-and-two"], {}, 3), (7, 900, 30), strict=True)
-    ]
-    (summary,) = summarize_sweep([*ran, SweepResult(ran[0].point, None, "lost")])
-    assert (summary.runs, summary.won, summary.scores) == (3, 3, (7, 30, 900))
+    plan = plan_sweep(find_level("r-plus-w"), SweepRequest(("two-and-two",), seeds=4))
+    results = [*(make_result(score=score) for score in (900, 7, 30)), None]
+    (design,) = rank_designs(plan, list(map(SweepResult, plan.points, results, strict=True)))
+    assert (len(design.results), design.wins, design.worst.score, design.rank) == (3, 3, 7, None)
+
+
+def test_designs_are_ranked_by_their_worst_run_and_an_unfinished_one_is_last() -> None:
+    """Of two designs with the same worst score, the one with the higher total is better."""
+    plan = plan_sweep(find_level("r-plus-w"), SweepRequest(("two-and-two",), {"r": "all", "sloppy": "all"}, seeds=2))
+    scores = (990, 300, 600, 610, 700, 600, 1000)
+    runs = [SweepResult(point, make_result(score=score)) for point, score in zip(plan.points, scores, strict=False)]
+    ranked = [(design.rank, [result.score for result in design.results]) for design in rank_designs(plan, runs)]
+    assert ranked == [(1, [700, 600]), (2, [600, 610]), (3, [990, 300]), (None, [1000])]
 
 
 def test_lost_sweep_run_is_reported_with_its_knobs_and_exit_code_3(
@@ -106,6 +138,7 @@ def test_csv_cell_that_looks_like_a_formula_is_escaped() -> None:
 @pytest.mark.slow
 def test_a_play_whose_strategy_depends_on_the_night_has_one_row_for_each_strategy():
     lines = capgame("sweep", "rain-or-shine", "--play=reference", "--seeds=4", "--jobs=1").stdout.splitlines()
-    rows = [line.split() for line in lines if line.startswith("rain-or-shine")]
-    assert 1 < len(rows) == len({row[1] for row in rows})
-    assert sum(int(row[4]) for row in rows) == 4
+    offers = [offer.name for offer in find_level("rain-or-shine").offers]
+    rows = [words for words in map(str.split, lines) if words and words[0] in offers]
+    assert 1 < len(rows) == len({row[0] for row in rows})
+    assert sum(int(row[3]) for row in rows) == 4

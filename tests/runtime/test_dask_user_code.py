@@ -7,6 +7,8 @@ import sys
 
 import pytest
 
+from tests.support.command import capgame
+
 pytestmark = pytest.mark.slow
 
 LEVEL = """
@@ -29,6 +31,17 @@ FILES = {
     "class Mine(STRATEGIES[base.NAME]): ...\n",
     "base.py": "NAME = 'crdt'\n",
 }
+OUTAGE = """
+capgame: 1
+id: outage
+cluster: {regions: {east: {nodes: n1 n2 n3, clients: 4/s}, west: {clients: 2/s}}}
+plan: {place: on}
+strategies: [majority]
+workload: {kind: register}
+duration: 4s
+faults: [{at: 1s, for: 2s, crash: east or west}]
+score: {uptime: 60%}
+"""
 CLUSTER = """
 import sys
 from distributed import LocalCluster
@@ -73,3 +86,12 @@ def test_results_equal_local_ones_after_edits_and_without_a_shared_disk(address,
         results.append(sweep(f"--dask={address}"))
         assert results[-1] == sweep("--jobs=1")
     assert results[0] != results[1]
+
+
+def test_a_sweep_of_placements_and_causes_equals_the_local_one(address, tmp_path):
+    (tmp_path / "level.yaml").write_text(OUTAGE)
+    words = "sweep", str(tmp_path / "level.yaml"), "--knob=place=all", "--cause=all", "--json"
+    local = json.loads(capgame(*words, "--jobs=1").stdout)
+    assert len(local["runs"]) == 8
+    remote = subprocess.check_output([sys.executable, "-m", "capgame", *words, f"--dask={address}"])
+    assert json.loads(remote) == local

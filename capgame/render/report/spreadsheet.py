@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
-from statistics import median_low
 
 from capgame.errors import sanitize
-from capgame.game.results.schema import RunResult, standing_counts
-from capgame.game.sweep import SweepResult
+from capgame.game.results.schema import RunResult
+from capgame.game.sweep.ranking import DesignRuns, count_failed, count_wrong
 from capgame.i18n import tr
 from capgame.levels.catalogue import pinned_name
 from capgame.records.replay_file import ASSISTED_VALUES
@@ -101,61 +99,41 @@ def ranking_csv(entries: Sequence[RankingEntry]) -> str:
     return "".join(map(csv_line, (RANKING_COLUMNS, *map(ranking_row, entries))))
 
 
-SWEEP_RESULT_COLUMNS = ("outcome", "stars", "score", "uptime", "truth", "wrong", "digest", "note")
+SWEEP_RESULT_COLUMNS = (
+    "outcome", "stars", "score", "uptime", "truth", "wrong", "digest", "note",
+    "cause", "cause_forced", "failed", "median_us", "p99_us", "rank", "worst_score",
+)  # fmt: skip
 
 
 def sweep_columns(knobs: Iterable[str]) -> tuple[str, ...]:
     return ("level", "night", "strategy", *knobs, *SWEEP_RESULT_COLUMNS)
 
 
-def sweep_row(run: SweepResult) -> tuple[str | float, ...]:
-    """Return the cells for `sweep_columns`. Uptime and correctness are fractions; `wrong` is a count."""
-    point = run.point
-    result = run.result
-    inputs = (pinned_name(point.level), point.seed, point.offer, *(value for _, value in point.knobs))
-    if result is None:
-        return (*inputs, *[""] * (len(SWEEP_RESULT_COLUMNS) - 1), run.why)
-    figures = (
-        result.outcome,
-        result.stars,
-        result.score,
-        *_rounded_shares(result),
-        sum(standing_counts(result).values()),
-    )
-    return (*inputs, *figures, result.digest, "")
+def sweep_rows(design: DesignRuns) -> Iterator[tuple[str | float, ...]]:
+    """Yield the cells of each run for `sweep_columns`. A figure that was not measured is an empty text."""
+    standing = {} if design.rank is None else {"rank": design.rank, "worst_score": design.worst.score}
+    for run in design.runs:
+        point = run.point
+        inputs = (pinned_name(point.level), point.seed, point.offer, *(value for _, value in point.knobs))
+        cells: dict[str, str | float | None] = {"note": run.why, "cause": point.cause, **standing}
+        if run.result is not None:
+            cells |= _result_cells(run.result)
+            cells["cause"] = point.cause or run.result.cause
+        values = map(cells.get, SWEEP_RESULT_COLUMNS)
+        yield (*inputs, *("" if value is None else value for value in values))
 
 
-def _rounded_shares(result: RunResult) -> tuple[float, float]:
-    return round(result.uptime.value, 6), round(result.truth.value, 6)
-
-
-@dataclass(frozen=True, slots=True)
-class SweepSummary:
-    """The results of one setting over all seeds."""
-
-    setting: tuple[str, ...]  # level, strategy, and each knob's value
-    runs: int
-    won: int
-    uptime: float  # median, as is `truth`
-    truth: float  # correctness
-    scores: tuple[int, int, int]  # lowest, median, highest
-
-
-def summarize_sweep(runs: Sequence[SweepResult]) -> Iterator[SweepSummary]:
-    """Yield a summary for each setting that has at least one result."""
-    by_setting: dict[tuple[str, ...], list[SweepResult]] = {}
-    for run in runs:  # a play's strategy may change from night to night
-        by_setting.setdefault(_setting_key(run), []).append(run)
-    for setting, nights in by_setting.items():
-        results = [run.result for run in nights if run.result is not None]
-        if results:
-            scores = [result.score for result in results]
-            won = sum(result.won for result in results)
-            uptime, truth = (median_low(shares) for shares in zip(*map(_rounded_shares, results), strict=True))
-            yield SweepSummary(
-                setting, len(results), won, uptime, truth, (min(scores), median_low(scores), max(scores))
-            )
-
-
-def _setting_key(run: SweepResult) -> tuple[str, ...]:
-    return (pinned_name(run.point.level), run.point.offer, *(value for _, value in run.point.knobs))
+def _result_cells(result: RunResult) -> dict[str, str | float | None]:
+    return {
+        "outcome": result.outcome,
+        "stars": result.stars,
+        "score": result.score,
+        "uptime": round(result.uptime.value, 6),
+        "truth": round(result.truth.value, 6),
+        "wrong": count_wrong(result),
+        "digest": result.digest,
+        "cause_forced": result.cause_forced,
+        "failed": count_failed(result),
+        "median_us": result.latency.median_us,
+        "p99_us": result.latency.p99_us,
+    }
