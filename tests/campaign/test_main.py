@@ -169,7 +169,9 @@ def test_the_lint_passes_the_main_campaign():
     other_plan = ("skeleton-crew", "the fix for long-detour", True)
     # These harms can't happen there, but the prices are part of the released level's hash.
     idle_prices = [("anybody-home", f"score.prices.{kind}", True) for kind in ("diverged-write", "lost-write")]
-    assert sorted(findings) == [*idle_prices, other_plan]
+    # The starting placement, with the reference's moves, survives one of the three storms.
+    lucky_layout = ("storm-warning", "the reference without its plan", True)
+    assert sorted(findings) == [*idle_prices, other_plan, lucky_layout]
     assert build_pack_report(reports).warnings == ()
 
 

@@ -97,7 +97,7 @@ def found(level):
 
 @pytest.mark.slow
 def test_the_lint_finds_a_script_that_wins_without_knowing_the_cause():
-    findings, report = found(changed("truth: 95%", "truth: 97%"))  # so that promoting n2 in a cut loses on any seed
+    findings, report = found(LEVEL)  # promoting n2 in a cut barely wins on the level's own seed, and not on others
     assert {rule for rule, _ in findings} == {"blind"}
     assert report.nights.blind >= 5  # half of all nights have its own cause
     harmless, _ = found(changed("for: 20s, cut: north | south", "for: 20s, pause: n1"))

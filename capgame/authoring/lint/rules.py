@@ -4,6 +4,8 @@
 - A rule is skipped if another already reports the cause. For example, a losing reference play is not also tried late.
 - A level without `lesson` opts out of the rules about losing, since a tutorial may be impossible to lose.
 - If the lesson is the choice of strategy, the `choice` rule replaces the rules that demand a harder shift.
+- Outside a drill, no player gets another scenario on the level's own seed. A lost star or a slow player's loss there
+  may be bad luck, so it counts only if it happens again on a seed that selects the scenario.
 - A trial of a drill is judged by its worst scenario. The rules against one play for every cause skip a drill.
 """
 
@@ -15,7 +17,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from capgame.analyses.reruns.outcome import TrialOutcome, TrialOutcomes
-from capgame.analyses.reruns.trials import make_trial, trial_of_play
+from capgame.analyses.reruns.trials import make_trial, trial_of_play, trial_on_night
 from capgame.authoring.lint.choice_rule import choice_trials, judge_choice
 from capgame.authoring.lint.findings import LintFinding, finding_for_run, finding_for_unwanted_win
 from capgame.authoring.lint.lesson_rule import judge_lesson, lesson_trials
@@ -27,11 +29,11 @@ from capgame.authoring.lint.promises import (
     advise_raising,
     scenario_outcomes,
 )
-from capgame.authoring.lint.scenarios import level_in_scenario, worst_case_trials
+from capgame.authoring.lint.scenarios import level_in_scenario, trial_per_scenario, worst_case_trials
 from capgame.authoring.lint.variations import (
     OTHER_NIGHTS,
     REACTION_TIME_US,
-    cause_blind_trials,
+    cause_blind_scripts,
     delayed_moves,
     delayed_trial,
     fixed_timing_trials,
@@ -39,7 +41,9 @@ from capgame.authoring.lint.variations import (
     is_forewarned,
     latest_page_time,
     opening_move_trials,
+    other_night_seeds,
     other_night_trials,
+    play_on_second_night,
     play_per_cause,
     precedes_surprise,
     reference_play,
@@ -311,16 +315,36 @@ def _label_with_cause(label: str, cause: str) -> str:
     return f"{label} ({cause})" if cause else label
 
 
+def _second_night(level: Level, variant: Play) -> Play | None:
+    reference = reference_play(level)
+    assert reference is not None, "the variant is one of the reference"
+    return play_on_second_night(level, reference, variant.scenario)
+
+
+def _winnable_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
+    reference = reference_play(level)
+    plays = scored_plays(level, reference).values() if reference else ()
+    return [trial for play in plays for trial in _three_star_chances(level, play, outcomes)]
+
+
+def _three_star_chances(level: Level, play: Play, known: TrialOutcomes) -> list[RunChoices]:
+    """Return the play's trial, and that of its second night if it wins with too few stars."""
+    trial = trial_of_play(level, play)
+    is_close = trial in known and known[trial].won and known[trial].stars < 3
+    second = _second_night(level, play) if is_close else None
+    return [trial, trial_of_play(level, second)] if second else [trial]
+
+
 def _judge_winnable(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     reference = reference_play(level)
     if reference is None:
         yield LintFinding("winnable", level.path, tr("linter.the-reference-named"), tr("linter.no-reference"))
         return
     for cause, play in scored_plays(level, reference).items():
-        outcome = outcomes[trial_of_play(level, play)]
-        if outcome.stars < 3:
+        trials = _three_star_chances(level, play, outcomes)
+        if all(outcomes[trial].stars < 3 for trial in trials):
             tried = _label_with_cause(tr("linter.the-reference-play"), cause)
-            yield finding_for_run(level, "winnable", tried, outcome, where=play.where)
+            yield finding_for_run(level, "winnable", tried, outcomes[trials[0]], where=play.where)
     early = _judge_early_drill_moves(level, reference) if level.drill else _judge_early_moves(level)
     yield from dict.fromkeys(early)  # scenarios may share a move
 
@@ -352,7 +376,17 @@ def _is_made_after_page(night: Level, line: str) -> bool:
 
 
 def _late_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
-    return delayed_reference_trials(level) if winning_reference(level, outcomes) else []
+    if winning_reference(level, outcomes) is None:
+        return []
+    return [trial for play in _plays_with_moves(level).values() for trial in _slow_chances(level, play, outcomes)]
+
+
+def _slow_chances(level: Level, play: Play, known: TrialOutcomes) -> list[RunChoices]:
+    """Return the play's slow trials, and those of its second night if they all lose."""
+    trials = _slow_plays(level, play)
+    is_lost = trials and all(trial in known and not known[trial].won for trial in trials)
+    second = _second_night(level, play) if is_lost else None
+    return [*trials, *_slow_plays(level, second)] if second else trials
 
 
 def delayed_reference_trials(level: Level) -> list[RunChoices]:
@@ -379,7 +413,7 @@ def _judge_in_time(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFindin
             play=_label_with_cause(tr("linter.the-reference"), cause),
             late=format_duration(REACTION_TIME_US),
         )
-        if not (trials := _slow_plays(level, play)):
+        if not (trials := _slow_chances(level, play, outcomes)):
             move = _move_delayed_past_end(level, play, plans_ahead=True)
             yield LintFinding("in-time", play.where, tried, tr("linter.after-shift", move=move), is_note=is_note)
         elif winning_reference(level, outcomes) and not any(outcomes[trial].won for trial in trials):
@@ -480,7 +514,18 @@ def _cause_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]
     play = winning_reference(level, outcomes)
     if play is None or level.drill or not level.causes:
         return []
-    return [trial for trials in cause_blind_trials(level, play).values() for trial in trials]
+    return [trial for trials in _cause_blind_trials(level, play, outcomes).values() for trial in trials]
+
+
+def _cause_blind_trials(level: Level, play: Play, known: TrialOutcomes) -> dict[str, list[RunChoices]]:
+    """Return each script in every scenario. One that wins them all also plays other nights, to rule out luck."""
+    seeds = other_night_seeds(level, play)[: len(level.causes)]
+    trials = {}
+    for name, script in cause_blind_scripts(level, play).items():
+        trials[name] = [*trial_per_scenario(level, script).values()]
+        if all(trial in known and known[trial].won for trial in trials[name]):
+            trials[name] += [trial_on_night(level, replace(script, seed=seed)) for seed in seeds]
+    return trials
 
 
 def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
@@ -489,7 +534,7 @@ def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
         return
     yield from _guessed_knobs(level, play)
     is_planned = reveals_night(level)  # then there is nothing to diagnose, and the stars tell the plans apart
-    for name, trials in cause_blind_trials(level, play).items():
+    for name, trials in _cause_blind_trials(level, play, outcomes).items():
         if all(outcomes[trial].won for trial in trials):
             costs_a_star = any(outcomes[trial].result.stars < 3 for trial in trials)
             if costs_a_star and level.placement:  # a good design is meant to win under every cause
@@ -647,7 +692,7 @@ LINT_RULES = (
     LintRule(
         "winnable",
         tr_lazy("linter.winnable"),
-        _reference_trials,
+        _winnable_trials,
         _judge_winnable,
         "",  # see `_search_advice`
     ),

@@ -19,7 +19,7 @@ from capgame.levels.level import Level
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, resolve_play, seeds_with_cause
 from capgame.levels.paging import console_opens_at, fault_page_time, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
-from capgame.levels.scenarios import force_cause, nights_by_scenario
+from capgame.levels.scenarios import force_cause, is_cause_forced, nights_by_scenario
 from capgame.levels.sections.plays import Play
 from capgame.levels.timed_moves import parse_written_move
 from capgame.sim.moves import Move, MoveKind
@@ -108,11 +108,14 @@ def delayed_trial(level: Level, play: Play, *, plans_ahead: bool = False) -> Run
     )
 
 
-def other_night_trials(level: Level, play: Play) -> list[RunChoices]:
-    """Return the play on `OTHER_NIGHTS` other seeds, which are the same on every call."""
+def other_night_seeds(level: Level, play: Play) -> list[str]:
+    """Return `OTHER_NIGHTS` seeds other than the level's and the play's, which are the same on every call."""
     taken = {canonical_seed(level.seed), canonical_seed(play.seed or level.seed)}
-    names = (name for name in _seeds_cycling_causes(level) if name not in taken)
-    return [trial_of_play(level, resolve_play(level, play, seed)) for seed in islice(names, OTHER_NIGHTS)]
+    return [*islice((name for name in _seeds_cycling_causes(level) if name not in taken), OTHER_NIGHTS)]
+
+
+def other_night_trials(level: Level, play: Play) -> list[RunChoices]:
+    return [trial_of_play(level, resolve_play(level, play, seed)) for seed in other_night_seeds(level, play)]
 
 
 def _seeds_cycling_causes(level: Level) -> Iterable[str]:
@@ -137,27 +140,40 @@ def scored_plays(level: Level, play: Play) -> dict[str, Play]:
     return {"": play} if level.drill else play_per_cause(level, play)
 
 
+def play_on_second_night(level: Level, play: Play, scenario: str) -> Play | None:
+    """Return the play on the first other night whose seed selects the scenario.
+
+    Return None if there is none, as in a drill, or if `scenario` is empty.
+    """
+    if not scenario:
+        return None
+    for seed in other_night_seeds(level, play):
+        if not is_cause_forced(draw_night(force_cause(level, scenario), seed), seed):
+            return resolve_play(level, play, seed)
+    return None
+
+
 def fixed_timing_trials(level: Level, play: Play) -> list[RunChoices]:
     """Return the play on other nights, but with the exact moves and times of its own night."""
     moves = trial_of_play(level, play).moves
     return [replace(trial, moves=moves) for trial in other_night_trials(level, play)]
 
 
-def cause_blind_trials(level: Level, play: Play) -> dict[str, list[RunChoices]]:
-    """Return trials of a player who reads the pages but never diagnoses the cause.
+def cause_blind_scripts(level: Level, play: Play) -> dict[str, RunChoices]:
+    """Return the choices of a player who reads the pages but never diagnoses the cause.
 
-    Each cause's name maps to the moves for that cause, tried under every cause. The key "" has all causes' moves
+    Each cause's name maps to the play for that cause, whose moves have no condition. The key "" has all causes' moves
     combined. A script that several causes share appears only under the first.
     """
     seed = play.seed or level.seed
     fixes = {cause.name: resolve_play(force_cause(level, cause.name), play, seed) for cause in level.causes}
     fixes[""] = replace(play, moves=tuple(dict.fromkeys(move for fix in fixes.values() for move in fix.moves)))
-    trials: dict[str, list[RunChoices]] = {}
+    scripts: dict[str, RunChoices] = {}
     for name, fix in fixes.items():
-        blind = [*trial_per_scenario(level, replace(trial_of_play(level, fix), moves=fix.moves)).values()]
-        if blind not in trials.values():
-            trials[name] = blind
-    return trials
+        script = replace(trial_of_play(level, fix), moves=fix.moves)
+        if script not in scripts.values():
+            scripts[name] = script
+    return scripts
 
 
 def trial_without_lesson(level: Level, play: Play) -> RunChoices:

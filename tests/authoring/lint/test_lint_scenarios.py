@@ -7,19 +7,22 @@ from pathlib import Path
 
 import pytest
 
+from capgame.analyses.reruns.outcome import TrialOutcome
 from capgame.analyses.reruns.trials import make_trial
 from capgame.authoring.lint.findings import LintFinding
 from capgame.authoring.lint.linter import lint_level
 from capgame.authoring.lint.outcome_cache import OutcomeCache
 from capgame.authoring.lint.report import LintReport
-from capgame.authoring.lint.rules import delayed_reference_trials
+from capgame.authoring.lint.rules import LINT_RULES, delayed_reference_trials
 from capgame.authoring.lint.scenarios import looks_like_own_night, trial_per_scenario
 from capgame.authoring.lint.variations import play_per_cause, reference_play, trial_without_lesson
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.levels.nights import cause_for_seed
 from capgame.runtime.pools.base import InlinePool
+from tests.support.results import make_result
 
 # A majority survives the loss of any region only with 1-1-1. The starting layout loses it with the east.
 LAYOUT = """\
@@ -46,8 +49,8 @@ plays:
   - {name: tempting, expect: [outcome is lost]}
 """
 TWO_MOVES = (Path(__file__).parent / "two-moves.yaml").read_text(encoding="utf-8")
+HIDDEN_CAUSES = TWO_MOVES.partition("  - {name: tempting")[0].replace("drill: on\n", "")
 DRILL = ("lesson:", "drill: on\nlesson:")
-NO_DRILL = ("drill: on\n", "")
 FIXED_TIMES = (("2s..4s", "3s"), ("5s..6s", "5s"))
 
 type Change = tuple[str, str]
@@ -59,6 +62,10 @@ def changed(text: str, *changes: Change) -> Level:
         assert old in text, old
         text = text.replace(old, new, 1)
     return load_text(text, "level.yaml")
+
+
+def with_stars(stars: int) -> TrialOutcome:
+    return TrialOutcome(make_result(stars=stars, outcome="won" if stars else "lost"))
 
 
 def of_rule(report: LintReport, rule: str) -> list[LintFinding]:
@@ -75,7 +82,7 @@ def lint(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPat
 
 
 def test_each_cause_is_played_on_the_levels_own_seed_with_its_own_moves() -> None:
-    level = changed(TWO_MOVES.partition("  - {name: tempting")[0], NO_DRILL, *FIXED_TIMES)
+    level = changed(HIDDEN_CAUSES, *FIXED_TIMES)
     plays = play_per_cause(level, reference_play(level))
     assert [(name, play.scenario, play.moves) for name, play in plays.items()] == [
         ("calm", "", ()),
@@ -105,6 +112,31 @@ def test_exact_forecast_rules_out_the_other_alternatives(precision: str, possibl
     assert sum(looks_like_own_night(level, trial) for trial in trials) == possible
 
 
+@pytest.mark.parametrize(("forced", "second", "is_reported"), [(2, 3, False), (2, 2, True), (0, 3, True)])
+def test_lost_star_in_another_scenario_counts_only_if_it_happens_again(
+    forced: int, second: int, is_reported: bool
+) -> None:
+    """A loss always counts."""
+    level = changed(HIDDEN_CAUSES)
+    winnable = next(rule for rule in LINT_RULES if rule.name == "winnable")
+    outcomes = {trial: with_stars(forced if trial.cause == "dead" else 3) for trial in winnable.trials(level, {})}
+    for trial in winnable.trials(level, outcomes):
+        if trial not in outcomes:
+            assert (cause_for_seed(level, trial.seed).name, trial.cause) == ("dead", "")
+            outcomes[trial] = with_stars(second)
+    assert bool([*winnable.judge(level, outcomes)]) == is_reported
+
+
+@pytest.mark.parametrize(("second", "is_reported"), [(1, False), (0, True)])
+def test_slow_loss_in_another_scenario_counts_only_if_it_happens_again(second: int, is_reported: bool) -> None:
+    level = changed(HIDDEN_CAUSES)
+    in_time = next(rule for rule in LINT_RULES if rule.name == "in-time")
+    outcomes = {trial: with_stars(0 if trial.cause == "late" else 3) for trial in delayed_reference_trials(level)}
+    outcomes[make_trial(level)] = with_stars(3)  # the reference, which makes no move on the level's own night
+    outcomes = dict.fromkeys(in_time.trials(level, outcomes), with_stars(second)) | outcomes
+    assert bool([*in_time.judge(level, outcomes)]) == is_reported
+
+
 @pytest.mark.slow
 def test_layout_that_wins_by_luck_gets_a_note_that_suggests_a_drill(lint: Lint) -> None:
     (note,) = lint(LAYOUT).findings
@@ -126,7 +158,7 @@ def test_lucky_win_on_the_levels_own_night_is_a_finding_that_suggests_a_drill(li
 @pytest.mark.slow
 def test_cause_under_which_the_reference_does_without_the_lesson_gets_no_note(lint: Lint) -> None:
     """The level's own night is such a cause, and needs no move at all."""
-    assert of_rule(lint(TWO_MOVES.partition("  - {name: tempting")[0], NO_DRILL), "lesson") == []
+    assert of_rule(lint(HIDDEN_CAUSES), "lesson") == []
 
 
 @pytest.mark.slow
