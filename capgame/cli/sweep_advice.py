@@ -44,15 +44,14 @@ def print_advice(plan: SweepPlan, ranked: Sequence[DesignRuns], shared: Sequence
 
 def suggest_roles(plan: SweepPlan) -> str:
     """Return how to try every leader too, or "" if a search of placements leaves out none."""
-    roles = unswept_roles(plan) if plan.seeks_best else []
+    roles = unswept_roles(plan)
     if not roles:
         return ""
     return tr("sweep.try-roles", options=" ".join(f"--knob {role}={ALL}" for role in roles))
 
 
-def describe_design(point: SweepPoint) -> str:
-    knobs = (f"{name}={short_value(point.level, name, value)}" for name, value in point.chosen.items())
-    return ", ".join((point.offer, *knobs))
+def describe_knobs(point: SweepPoint) -> list[str]:
+    return [f"{name}={short_value(point.level, name, value)}" for name, value in point.chosen.items()]
 
 
 def repeat_command(plan: SweepPlan, point: SweepPoint, shared: Sequence[str]) -> str:
@@ -75,7 +74,7 @@ def _describe_best(plan: SweepPlan, ranked: Sequence[DesignRuns]) -> str:
     is_finished = sum(len(design.results) for design in ranked) == len(plan.points)
     return tr(
         "sweep.best" if is_finished else "sweep.best-so-far",
-        design=describe_design(best.worst_point),
+        design=", ".join([" / ".join(best.offers), *describe_knobs(best.worst_point)]),
         won=best.wins,
         runs=len(best.results),
         score=best.worst.score,

@@ -29,11 +29,12 @@ _NAME_PART = re.compile(r"[^-/ ]*[-/ ]|[^-/ ]+")
 
 def print_sweep_table(plan: SweepPlan, designs: Sequence[DesignRuns], csv_file: str | None) -> None:
     """Print the table of one level, with its notes. Each design must have a result."""
-    shown = _choose_rows(designs) if plan.seeks_best else designs
+    shown = _choose_rows(designs) if plan.seeks_best else _split_by_offer(designs)
     print_message(_title(plan))
     for block in _lay_out(plan, shown):
         print("", *(line.rstrip() for line in format_columns(block)), sep="\n")
-    notes = [*_explain_cells(plan, shown), *_count_omitted(plan, len(designs) - len(shown), csv_file)]
+    cut = len(designs) - len(shown) if plan.seeks_best else 0
+    notes = [*_explain_cells(plan, shown), *_count_omitted(plan, cut, csv_file)]
     if notes:
         print_message("\n".join(["", *notes]))
 
@@ -46,8 +47,8 @@ def short_value(level: Level, knob: str, value: str) -> str:
 
 
 def unswept_roles(plan: SweepPlan) -> list[str]:
-    """Return the knobs such as `leader` that follow a swept placement, because the sweep gives them no values."""
-    if plan.level.placement is None or PLACE not in plan.request.knobs:
+    """Return the knobs such as `leader` to which a search for the best placement gives no values."""
+    if plan.level.placement is None or PLACE not in plan.request.knobs or not plan.seeks_best:
         return []
     offers = {point.offer for point in plan.points}
     strategies = [STRATEGIES[offer.strategy] for offer in plan.level.offers if offer.name in offers]
@@ -59,9 +60,14 @@ def _choose_rows(ranked: Sequence[DesignRuns]) -> list[DesignRuns]:
     """Return the best designs, and the best of each offer that has none among them."""
     shown = list(ranked[:BEST_ROWS])
     for design in ranked[BEST_ROWS:]:
-        if all(_offer_label(design) != _offer_label(other) for other in shown):
+        if all(design.offers != other.offers for other in shown):
             shown.append(design)
     return shown
+
+
+def _split_by_offer(designs: Sequence[DesignRuns]) -> list[DesignRuns]:
+    parts = [design.with_offer(offer) for design in designs for offer in design.offers]
+    return [part for part in parts if part.results]
 
 
 def _title(plan: SweepPlan) -> str:
@@ -103,7 +109,7 @@ def _lay_out_causes(
 
 
 def _label_columns(plan: SweepPlan, designs: Sequence[DesignRuns]) -> list[Column]:
-    labels = [(tr("cli.head-strategy"), [_offer_label(design) for design in designs])]
+    labels = [(tr("cli.head-strategy"), [" / ".join(design.offers) for design in designs])]
     for name in plan.request.knobs:
         values = [dict(design.points[0].knobs)[name] for design in designs]
         labels.append((name, [short_value(plan.level, name, value) for value in values]))
@@ -112,10 +118,6 @@ def _label_columns(plan: SweepPlan, designs: Sequence[DesignRuns]) -> list[Colum
         if any(regions):
             labels.append((role, regions))
     return [Column([to_printable(name)], [*map(to_printable, cells)], str.ljust) for name, cells in labels]
-
-
-def _offer_label(design: DesignRuns) -> str:
-    return " / ".join(dict.fromkeys(point.offer for point in design.points))
 
 
 def _seed_columns(designs: Sequence[DesignRuns]) -> list[Column]:

@@ -261,3 +261,15 @@ def test_twelve_long_causes_fit_in_80_columns(language):
     assert max(text_width(line) for line in output.splitlines() if not line.startswith("      - ")) <= 80
     assert sum("/" in cell for cell in rows_by_rank(output)["1"]) == 12
     assert all(letter * 4 in output for letter in "abcdefghijk")
+
+
+@pytest.mark.slow
+def test_the_worst_uptime_stands_beside_a_median_that_hides_an_outage():
+    words = "--strategies=majority", "--knob=place=0-3-0,1-1-1", "--seeds=7"
+    output = sweep(OUTAGE, *words).stdout
+    lucky, spread = (
+        [float(share) for share in re.findall(r"([\d.]+)%", line)] for line in output.splitlines() if "majority" in line
+    )
+    assert lucky[0] < 60 < spread[0]
+    assert lucky[1] == 100
+    assert "--cause all" in output

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from capgame.api.levels import find_play
 from capgame.cli.app import run
 from capgame.game.headless import run_level
 from capgame.game.sweep.knob_values import expand_knob_values
@@ -142,3 +143,11 @@ def test_a_play_whose_strategy_depends_on_the_night_has_one_row_for_each_strateg
     rows = [words for words in map(str.split, lines) if words and words[0] in offers]
     assert 1 < len(rows) == len({row[0] for row in rows})
     assert sum(int(row[3]) for row in rows) == 4
+
+
+def test_a_play_whose_strategy_depends_on_the_night_is_one_design_with_its_runs_in_order() -> None:
+    level = find_level("rain-or-shine")
+    plan = plan_sweep(level, SweepRequest(play=find_play(level, "reference", {}), seeds=4))
+    (design,) = rank_designs(plan, [SweepResult(point, make_result()) for point in plan.points])
+    assert len(design.offers) > 1
+    assert [run.point.seed for run in design.runs] == sweep_seeds(level, 4)

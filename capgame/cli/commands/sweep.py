@@ -27,7 +27,7 @@ from capgame.cli.run_options import (
     warn_about_capped_knobs,
     warn_about_unused_keys,
 )
-from capgame.cli.sweep_advice import describe_design, print_advice, repeat_command, suggest_roles
+from capgame.cli.sweep_advice import describe_knobs, print_advice, repeat_command, suggest_roles
 from capgame.cli.sweep_table import print_sweep_table
 from capgame.errors import BadInput, Problem, Undecided
 from capgame.game.config import find_offer
@@ -250,7 +250,13 @@ def _shared_arguments(sweep: _LevelSweep, options: argparse.Namespace) -> list[s
 
 
 def _describe_point(point: SweepPoint) -> str:
-    parts = (pinned_name(point.level), describe_design(point), point.cause, tr("cli.night", seed=point.seed))
+    parts = (
+        pinned_name(point.level),
+        point.offer,
+        *describe_knobs(point),
+        point.cause,
+        tr("cli.night", seed=point.seed),
+    )
     return ", ".join(filter(None, parts))
 
 

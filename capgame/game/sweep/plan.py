@@ -82,6 +82,10 @@ class SweepPlan:
     skipped: int  # the designs whose leader's region has no machine
 
     @property
+    def runs_per_design(self) -> int:
+        return len(self.seeds) * max(1, len(self.scenarios))
+
+    @property
     def seeks_best(self) -> bool:
         """Whether it asks which design is best, and not how the results change along a knob's values."""
         return bool(self.scenarios) or ALL in self.request.knobs.values()

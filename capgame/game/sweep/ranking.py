@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from capgame.game.results.schema import RunResult, standing_counts
@@ -18,6 +18,11 @@ class DesignRuns:
     points: tuple[SweepPoint, ...]  # all that were planned
     runs: tuple[SweepResult, ...]  # those that were tried
     rank: int | None = None  # 1 for the best; None if a run has no result, since that one may be the worst
+
+    @property
+    def offers(self) -> list[str]:
+        """Its offer, or those of a play whose offer depends on the night."""
+        return list(dict.fromkeys(point.offer for point in self.points))
 
     @property
     def results(self) -> list[RunResult]:
@@ -43,8 +48,14 @@ class DesignRuns:
 
     def under(self, scenario: str) -> DesignRuns:
         """Return the part of it that is in one scenario."""
-        points = tuple(point for point in self.points if point.cause == scenario)
-        return DesignRuns(points, tuple(run for run in self.runs if run.point.cause == scenario))
+        return self._select(lambda point: point.cause == scenario)
+
+    def with_offer(self, offer: str) -> DesignRuns:
+        """Return the nights on which a play uses this offer."""
+        return self._select(lambda point: point.offer == offer)
+
+    def _select(self, keeps: Callable[[SweepPoint], bool]) -> DesignRuns:
+        return DesignRuns(tuple(filter(keeps, self.points)), tuple(run for run in self.runs if keeps(run.point)))
 
 
 def rank_designs(plan: SweepPlan, runs: Sequence[SweepResult]) -> list[DesignRuns]:
@@ -72,18 +83,9 @@ def count_wrong(result: RunResult) -> int:
 
 
 def _group_by_design(plan: SweepPlan, runs: Sequence[SweepResult]) -> list[DesignRuns]:
-    # A play's offer may depend on the night. To be ranked, the play must count as one design on all of them.
-    joins_offers = plan.request.play is not None and plan.seeks_best
-    indexes: dict[object, list[int]] = {}
-    for index, point in enumerate(plan.points):
-        indexes.setdefault(point.knobs if joins_offers else (point.offer, point.knobs), []).append(index)
-    designs = []
-    for group in indexes.values():
-        points = tuple(plan.points[index] for index in group)
-        tried = tuple(runs[index] for index in group if index < len(runs))
-        if tried:
-            designs.append(DesignRuns(points, tried))
-    return designs
+    size = plan.runs_per_design
+    starts = range(0, len(runs), size)
+    return [DesignRuns(plan.points[start : start + size], tuple(runs[start : start + size])) for start in starts]
 
 
 def _badness(design: DesignRuns) -> tuple[int, ...]:
