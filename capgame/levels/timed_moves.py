@@ -5,7 +5,7 @@ A move may be timed from a page and limited to some causes, as in `page 1 + 2s r
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
@@ -54,11 +54,16 @@ def check_move_time(night: Level, seed: str, line: str, thing: str = "move") -> 
     if moves_on_night(night, [line]):
         return
     nights = list(nights_by_scenario(night, seed).values()) if night.drill else [night]
-    if any(moves_on_night(candidate, [line]) for candidate in nights):
+    check_move_on_any_night(nights, line, thing)
+
+
+def check_move_on_any_night(nights: Collection[Level], line: str, thing: str = "move") -> None:
+    """Raise BadInput if a move is for some of these nights, and none of them has room for it."""
+    if any(moves_on_night(night, [line]) for night in nights):
         return
-    for candidate in nights:
-        for text in moves_for_cause((line,), candidate.cause):
-            _move_within_shift(candidate, text, thing)
+    for night in nights:
+        for text in moves_for_cause((line,), night.cause):
+            _move_within_shift(night, text, thing)
 
 
 def _move_within_shift(night: Level, text: str, thing: str = "move") -> Move:

@@ -17,6 +17,8 @@ README = (ROOT / "README.md").read_text(encoding="utf-8")
 @pytest.mark.slow
 def test_the_headless_examples_succeed(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
+    (level,) = re.findall(r"```yaml\n(.*?)```", README, re.DOTALL)
+    Path("any-region.yaml").write_text(level, encoding="utf-8")
     examples = re.findall(r"^    capgame ((?:run|replay|report) .*)$", README, re.MULTILINE)
     assert len(examples) >= 3
     for example in examples:

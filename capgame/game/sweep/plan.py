@@ -19,7 +19,7 @@ from capgame.levels.nights import resolve_play
 from capgame.levels.placement import PLACE, empty_region_problem, role_knob_names
 from capgame.levels.scenarios import NAME_SEPARATOR, force_cause, nights_by_scenario, scenario_names
 from capgame.levels.sections.plays import Play
-from capgame.levels.timed_moves import check_move_time, moves_on_night, parse_written_move
+from capgame.levels.timed_moves import check_move_on_any_night, parse_written_move
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob
 from capgame.values.seed import PRONOUNCEABLE_SEED_COUNT, canonical_seed, pronounceable_seed
@@ -155,9 +155,7 @@ def _check_move_times(level: Level, moves: Sequence[str]) -> None:
     nights = nights_by_scenario(level).values()
     for line in moves:
         parse_written_move(level, line)
-        if not any(moves_on_night(night, [line]) for night in nights):
-            for night in nights:
-                check_move_time(night, level.seed, line)
+        check_move_on_any_night(nights, line)
 
 
 def _list_knob_values(level: Level, request: SweepRequest) -> dict[str, list[list[str]]]:
