@@ -18,6 +18,7 @@ from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
 from capgame.levels.placement import PLACE, Placement, format_placement, number_nodes, role_knob_names
+from capgame.levels.scenarios import force_cause
 from capgame.sim.moves import Move, MoveKind
 from capgame.sim.moves.attention import Attention
 from capgame.sim.moves.undo import undoing_move
@@ -35,10 +36,6 @@ class Candidate:
     knobs: tuple[tuple[str, str], ...] = ()
     moves: tuple[Move, ...] = ()
 
-    @property
-    def complexity(self) -> tuple[int, int]:
-        return len(self.moves), len(self.knobs)
-
     def with_moves(self, moves: Sequence[Move]) -> Candidate:
         return replace(self, moves=tuple(sorted(moves, key=lambda move: move.at or 0)))
 
@@ -49,15 +46,21 @@ class Candidate:
 class PlaySpace:
     """The plays of one level on one night. Moves start at the first page, unless a forecast comes sooner."""
 
-    def __init__(self, level: Level, seed: str) -> None:
+    def __init__(self, level: Level, seed: str, scenario: str = "") -> None:
+        if scenario:
+            level = force_cause(level, scenario)
         self.level = level
+        self.night = draw_night(level, seed)
         self._seed = seed
-        self.pages = [at for at in page_times(draw_night(level, seed)) if at < level.duration_us]
+        self._scenario = scenario
+        self.pages = [at for at in page_times(self.night) if at < level.duration_us]
         self.instants = _whole_seconds_after(response_starts(night_before_placement(level, seed)), level.duration_us)
         self._configs = {offer.name: configure_run(level, offer=offer.name, seed=seed) for offer in level.offers}
         self._plans = {name: plan_settings(config) for name, config in self._configs.items()}
         self.placement_rules = level.placement if PLACE in level.plan_knobs else None  # None if machines can't move
         self.first_moves = cache(self._list_first_moves)
+        self.other_designs = cache(self._list_other_designs)
+        self._knob_texts = cache(self._resolve_knobs)
 
     def instants_for(self, move: Move) -> list[int]:
         """Return those of `instants` at which the level accepts the move."""
@@ -68,7 +71,7 @@ class PlaySpace:
         return tuple(f"{format_page_instant(move.at or 0, self.pages)} {move.text}" for move in candidate.moves)
 
     def choices(self, candidate: Candidate, seed: str) -> RunChoices:
-        return RunChoices(candidate.offer, seed, candidate.knobs, self.script(candidate))
+        return RunChoices(candidate.offer, seed, candidate.knobs, self.script(candidate), cause=self._scenario)
 
     def is_playable(self, candidate: Candidate) -> bool:
         return self.is_affordable(candidate) and self.is_legal(candidate)
@@ -83,8 +86,10 @@ class PlaySpace:
         return True
 
     def is_legal(self, candidate: Candidate) -> bool:
+        return self.accepts(self.choices(candidate, self._seed))
+
+    def accepts(self, choices: RunChoices) -> bool:
         """Return whether the level accepts the knobs and the moves."""
-        choices = self.choices(candidate, self._seed)
         try:
             build_move_script(choices.config(self.level), choices.moves)
         except BadInput:
@@ -93,10 +98,14 @@ class PlaySpace:
 
     def planned_values(self, candidate: Candidate) -> dict[str, str]:
         """Return the value of each knob that the plan opens."""
-        values = self._configs[candidate.offer].knob_texts | dict(candidate.knobs)
-        if self.placement_rules is not None:  # a preset leader may have had to move
-            values = configure_run(self.level, offer=candidate.offer, knobs=dict(candidate.knobs)).knob_texts
+        if self.placement_rules is None:
+            values = self._configs[candidate.offer].knob_texts | dict(candidate.knobs)
+        else:  # a preset leader may have had to move
+            values = self._knob_texts(candidate.offer, candidate.knobs)
         return {name: values.get(name, "") for name in self._plans[candidate.offer]}
+
+    def _resolve_knobs(self, offer: str, knobs: tuple[tuple[str, str], ...]) -> dict[str, str]:
+        return configure_run(self.level, offer=offer, knobs=dict(knobs)).knob_texts
 
     def knob_dial(self, candidate: Candidate, name: str) -> dict[str, Candidate]:
         """Return the candidate at each setting of a knob, in order. Its own value is among them."""
@@ -127,13 +136,13 @@ class PlaySpace:
         knobs = with_placement(config.strategy, dict(candidate.knobs), placement)
         return _with_knobs(candidate, knobs, config.knob_texts)
 
-    def other_designs(self, candidate: Candidate) -> list[Candidate]:
+    def _list_other_designs(self, candidate: Candidate) -> list[Candidate]:
         """Return the candidate with one machine or its first leader moved. Its moves stay with their regions."""
         before = self.placement(candidate)
         others = []
         for name in self.design_knobs(candidate.offer):
             for other in self._design_dial(candidate, name).values():
-                moves = (_in_same_regions(move, before, self.placement(other)) for move in candidate.moves)
+                moves = (in_same_regions(move, before, self.placement(other)) for move in candidate.moves)
                 others.append(other.with_moves(list(dict.fromkeys(filter(None, moves)))))
         return [other for other in others if other.knobs != candidate.knobs]
 
@@ -229,7 +238,7 @@ def _with_knobs(candidate: Candidate, knobs: Mapping[str, str], defaults: Mappin
     return replace(candidate, knobs=tuple(sorted(item for item in knobs.items() if item[1] != defaults.get(item[0]))))
 
 
-def _in_same_regions(move: Move, before: Placement, after: Placement) -> Move | None:
+def in_same_regions(move: Move, before: Placement, after: Placement) -> Move | None:
     """Return the move with each node replaced by its counterpart in the same region; None if that region is empty."""
     new_nodes = number_nodes(after)
     counterparts = {}

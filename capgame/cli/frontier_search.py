@@ -12,6 +12,7 @@ from capgame.analyses.reruns.outcome import TrialOutcome
 from capgame.authoring.search.advice import Advice, advise
 from capgame.authoring.search.by_cause import keys_by_cause
 from capgame.authoring.search.diagnosis import diagnose_faultless_losses
+from capgame.authoring.search.exploration import default_runs
 from capgame.authoring.search.frontier import (
     DEFAULT_SEEDS,
     RUNS_MAX,
@@ -19,13 +20,13 @@ from capgame.authoring.search.frontier import (
     SearchedPlay,
     SearchResult,
     best_play_keys,
-    default_runs,
     expected_runs,
     proposed_keys,
     search_frontier,
 )
 from capgame.authoring.search.messages import describe_best
 from capgame.authoring.search.saved_runs import open_saved_runs
+from capgame.authoring.search.standings import has_sure_win, has_untried_designs, is_worth_more_runs, longer_budget
 from capgame.authoring.search.targets import SearchObstacle, Targets
 from capgame.authoring.search.writing import require_editable, with_play
 from capgame.cli import arguments
@@ -46,6 +47,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import STDIN
 from capgame.levels.editing.encoded_text import EncodedText
 from capgame.levels.level import Level
+from capgame.levels.placement import PLACE
 from capgame.render.report.frontier_chart import searched_frontier_svg
 from capgame.runtime import shell
 from capgame.runtime.files import unused_path, write_document
@@ -63,12 +65,12 @@ def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = Fal
     Return 70 if a run crashed; the others are still reported. Return 1 if `--write` gives no clean level.
     `is_copy` says that the level has offers which its file lacks.
     """
-    budget = arguments.parse_count("--runs", options.runs, default_runs(level), RUNS_MAX)
+    seed = configure_run(level, seed=options.seed or "").seed
+    budget = arguments.parse_count("--runs", options.runs, default_runs(level, seed=seed), RUNS_MAX)
     seed_count = arguments.parse_count("--seeds", options.seeds, DEFAULT_SEEDS, SEEDS_MAX)
     original = _read_for_writing(level) if options.write else None
     is_preview = not (options.write or options.json or is_copy) and _can_write(level)
     progress = _Progress(level.id, expected_runs(level, budget, seed_count))
-    seed = configure_run(level, seed=options.seed or "").seed
     result = None
     advice = Advice()
     saved = open_saved_runs()
@@ -140,13 +142,15 @@ def _warn_of_faultless_losses(level: Level, seed: str, pool: Pool) -> None:
 
 
 def _advise_more_runs(level: Level, result: SearchResult, options: argparse.Namespace) -> None:
-    """Print the command for a longer search, if this one found no win and there is more to try."""
-    has_win = isinstance(result.targets, Targets) or any(play.wins == len(play.nights) for play in result.plays)
-    if has_win or result.exhausted or result.budget >= RUNS_MAX or not (level.moves.allow or level.plan_knobs):
-        return
-    runs = min(RUNS_MAX, max(default_runs(level), 4 * result.budget))
-    print(format_paragraph(tr("search.more-runs")))
-    print(f"  {_search_command(options.level, options, runs=str(runs), writes=options.write)}", end="\n\n")
+    """Print the command that tries more, if this search found no win and has left something out."""
+    if is_worth_more_runs(level, result):
+        runs = longer_budget(level, result)
+        print(format_paragraph(tr("search.more-runs")))
+        print(f"  {_search_command(options.level, options, runs=str(runs), writes=options.write)}", end="\n\n")
+    elif has_untried_designs(level, result) and not has_sure_win(result):
+        print(format_paragraph(tr("search.sweep-designs")))
+        words = ["capgame", "sweep", _level_operand(options.level), "--knob", f"{PLACE}=all"]
+        print(f"  {shell.join([*words, *_source_arguments(options)])}", end="\n\n")
 
 
 def _print_next_step(level: Level, result: SearchResult, options: argparse.Namespace, *, is_preview: bool) -> None:
@@ -160,16 +164,25 @@ def _print_next_step(level: Level, result: SearchResult, options: argparse.Names
 
 
 def _search_command(level_name: str, options: argparse.Namespace, *, runs: str | None, writes: bool) -> str:
-    operand = level_name if level_name == STDIN else shell.as_operand(level_name)
-    words = ["capgame", "frontier", operand, "--search"]
+    words = ["capgame", "frontier", _level_operand(level_name), "--search"]
     if writes:
         words.append("--write")
     for name, value in (("--seed", options.seed), ("--runs", runs), ("--seeds", options.seeds)):
         if value:
             words += [name, value]
+    return shell.join([*words, *_source_arguments(options)])
+
+
+def _level_operand(level_name: str) -> str:
+    return level_name if level_name == STDIN else shell.as_operand(level_name)
+
+
+def _source_arguments(options: argparse.Namespace) -> list[str]:
+    """Return the options that say where the level and its strategies come from."""
+    words = []
     for folder in options.levels:
         words += ["--levels", shell.as_operand(folder)]
-    return shell.join([*words, *load_arguments()])
+    return [*words, *load_arguments()]
 
 
 def _finish(level: Level, result: SearchResult, original: bytes | None) -> int:
@@ -240,6 +253,7 @@ def _document(level: Level, result: SearchResult) -> dict[str, object]:
         "budget": result.budget,
         "runs": result.runs,
         "exhausted": result.exhausted,
+        "scenarios": result.scenarios,
         "frontier": [_searched_document(point) for point in result.frontier],
         "plays": [_play_document(play) for play in result.plays],
         "targets": None if isinstance(targets, SearchObstacle) else _targets_document(targets),
@@ -279,4 +293,8 @@ def _targets_document(targets: Targets) -> dict[str, object]:
 
 def _night(night: TrialOutcome) -> dict[str, object]:
     figures = {name: getattr(night, name) for name in ("won", "stars", "score", "uptime", "correctness")}
-    return {"seed": night.result.seed, **figures, "counts": dict(night.result.counts)}
+    document = {"seed": night.result.seed, **figures, "counts": dict(night.result.counts)}
+    if night.result.scenarios:
+        document["cause"] = night.result.cause
+        document["scenarios"] = [{"cause": part.result.cause, **_night(part)} for part in night.scenarios]
+    return document

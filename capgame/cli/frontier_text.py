@@ -12,6 +12,7 @@ from capgame.authoring.search.diagnosis import Diagnosis
 from capgame.authoring.search.frontier import FoundPlay, SearchResult
 from capgame.authoring.search.messages import (
     describe_cheap_stars,
+    describe_effort,
     describe_findings,
     describe_play,
     describe_steps,
@@ -74,19 +75,21 @@ def print_paragraph(*sentences: str) -> None:
 
 def _print_standings(level: Level, result: SearchResult) -> None:
     standings = best_standings(level, result)
-    head = (tr("search.head-strategy"), *column_headings("won", "score", "uptime", "truth"), tr("search.head-idle"))
-    print_table(head, [_row(standing, result) for standing in standings])
+    head = [tr("search.head-strategy"), *column_headings("won", "score", "uptime", "truth"), tr("search.head-idle")]
+    rows = [_row(standing, result) for standing in standings]
+    if result.scenarios:
+        head.append(tr("search.head-worst"))
+        rows = [(*row, standing.play.nights[0].result.cause) for row, standing in zip(rows, standings, strict=True)]
+    print_table(head, rows)
     print()
     for standing in standings:
         lines = hanging_indent(f"{to_printable(standing.play.offer)}: ", _describe_how(standing.play), TABLE_WIDTH)
         print("\n".join(lines))
     print()
     scored = "search.scored-as-proposed" if isinstance(result.targets, Targets) else "search.scored-as-is"
-    tried = "search.tried-all" if result.exhausted else "search.tried"
     print_paragraph(
         tr(scored, count=len(result.seeds)),
-        tr(tried, count=result.runs, seed=result.seeds[0]),
-        tr("search.not-a-proof"),
+        describe_effort(level, result),
         tr("search.reused", count=result.reused) if result.reused else "",
     )
 
@@ -134,7 +137,7 @@ def _print_targets(level: Level, targets: Targets, kept: Sequence[str]) -> None:
 
 
 def _diagnosis_lines(diagnosis: Diagnosis) -> Iterator[str]:
-    yield format_paragraph(tr("search.harm-of", play=diagnosis.play.offer, seed=diagnosis.play.seed))
+    yield format_paragraph(diagnosis.heading)
     for item in diagnosis.items:
         yield from hanging_indent("  - ", item, TABLE_WIDTH)
     if diagnosis.advice:

@@ -15,10 +15,10 @@ from capgame.levels.level import Level
 from capgame.values.wire import wire
 
 
-@wire("LeftAlone", "offer strategy outcome score stars uptime truth")
+@wire("LeftAlone", "offer strategy outcome score stars uptime truth cause")
 @dataclass(frozen=True, slots=True)
 class UnattendedResult:
-    """The scores of one offer in a run without moves."""
+    """The scores of one offer in a run without moves. In a drill they are those of its worst scenario."""
 
     offer: str
     strategy: str
@@ -27,6 +27,7 @@ class UnattendedResult:
     stars: int
     uptime: UptimeResult
     truth: TruthResult  # correctness
+    cause: str = ""  # see `RunResult.cause`
 
 
 @wire("Frontier", "level seed offers crashes")
@@ -49,13 +50,15 @@ def compute_frontier(
     """
     results, crashes = [], []
     for offer in level.offers:
-        choices = RunChoices(offer.name, seed)
+        planned = PlannedRun(level, RunChoices(offer.name, seed))
         try:
-            results.append(summarize_unattended(choices.run(level, begun=begun).result))
+            results.append(summarize_unattended(planned.play(begun=begun).result))
         except Exception as error:
-            crashes.append(describe_crash(PlannedRun(level, choices), error, level_arguments))
+            crashes.append(describe_crash(planned, error, level_arguments))
     return Frontier(level.id, RunChoices(seed=seed).config(level).seed, tuple(results), tuple(crashes))
 
 
 def summarize_unattended(run: RunResult) -> UnattendedResult:
-    return UnattendedResult(run.offer, run.strategy, run.outcome, run.score, run.stars, run.uptime, run.truth)
+    return UnattendedResult(
+        run.offer, run.strategy, run.outcome, run.score, run.stars, run.uptime, run.truth, run.cause
+    )

@@ -45,6 +45,7 @@ def calibrate_slos(text: str, name: str) -> tuple[str, str]:
     reference = written_choices(level, play)
     idle = [RunChoices(offer.name) for offer in level.offers]
     tuner = Tuner(level, Runner(level, InlinePool()), sweep_seeds(level, CALIBRATION_SEEDS))
+    tuner.lowest_promise = 0  # the author has played this, and wants it to win
     tuner.confirm([reference])
     lenient = tuner.propose([])
     if isinstance(lenient, SearchObstacle):

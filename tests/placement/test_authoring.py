@@ -9,8 +9,8 @@ import pytest
 from capgame.analyses.reruns.runner import Runner
 from capgame.analyses.space import Candidate, PlaySpace
 from capgame.authoring.search.designs import best_designs, design_batches
+from capgame.authoring.search.exploration import default_runs
 from capgame.authoring.search.explorer import Explorer
-from capgame.authoring.search.frontier import default_runs
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, run_level

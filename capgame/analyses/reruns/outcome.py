@@ -11,11 +11,15 @@ from capgame.game.headless import RunChoices
 from capgame.game.results.schema import ProductResult, RunResult, SloResult, strip_details
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.levels.expectations import ClaimFailed
+from capgame.values.pareto import pareto_frontier
 
 
 @dataclass(frozen=True)  # without slots, for the figures that a proposal of promises reads a million times
 class TrialOutcome:
-    """The result of a trial, and the claims that failed in it. The figures after `score` need a result."""
+    """The result of a trial, and the claims that failed in it. The figures after `score` need a result.
+
+    If the result has several scenarios, each figure is the worst among them. Two figures may so be of different ones.
+    """
 
     summary: RunResult | None = field(hash=False)  # None if it stopped early as lost, or crashed
     failed: tuple[ClaimFailed, ...] = ()
@@ -42,15 +46,26 @@ class TrialOutcome:
     def score(self) -> int:
         return 0 if self.summary is None else self.summary.score
 
+    @property
+    def scenarios(self) -> tuple[TrialOutcome, ...]:
+        """The outcome of each scenario, or else only this one."""
+        return tuple(map(TrialOutcome, self.result.scenarios)) or (self,)
+
     @cached_property
     def uptime(self) -> float:
         """A share from 0 to 1."""
-        return self.result.uptime.value
+        return min(uptime for uptime, _ in self.worst_shares)
 
     @cached_property
     def correctness(self) -> float:
         """A share from 0 to 1."""
-        return self.result.truth.value
+        return min(correctness for _, correctness in self.worst_shares)
+
+    @cached_property
+    def worst_shares(self) -> list[tuple[float, float]]:
+        """The uptime and correctness of each scenario that is the worst under some promises."""
+        shares = [(scenario.result.uptime.value, scenario.result.truth.value) for scenario in self.scenarios]
+        return pareto_frontier(shares, lambda pair: (-pair[0], -pair[1]))
 
     @cached_property
     def keeps_contracts(self) -> bool:
@@ -58,7 +73,7 @@ class TrialOutcome:
 
     @property
     def broken_count(self) -> int:
-        return sum(state == "broken" for product in self.products for state in product.contracts.values())
+        return max(_count_broken(scenario.products) for scenario in self.scenarios)
 
     @property
     def refundable(self) -> int:
@@ -68,13 +83,13 @@ class TrialOutcome:
     @property
     def refused_moves(self) -> tuple[tuple[str, str], ...]:
         """Each move that was refused, with the reason."""
-        return tuple((move.text, move.why) for move in self.result.moves if move.refused)
+        moves = (move for scenario in self.scenarios for move in scenario.result.moves)
+        return tuple((move.text, move.why) for move in moves if move.refused)
 
     @property
     def overspent(self) -> float:
         """By what share the budgets were exceeded, added up over all of them."""
-        slos = (slo for product in self.products for slo in (product.uptime, product.truth))
-        return sum(max(0, slo.spent - slo.budget) / (slo.budget or 1) for slo in slos)
+        return max(_overspent_share(scenario.products) for scenario in self.scenarios)
 
     @property
     def merit(self) -> float:
@@ -86,7 +101,8 @@ class TrialOutcome:
     @cached_property
     def balance(self) -> float:
         """The score without the cap on losses. Unlike `merit`, it has no step where a budget runs out."""
-        return min(uncapped_score(spent_share(part.uptime), spent_share(part.truth)) for part in self.products)
+        parts = (part for scenario in self.scenarios for part in scenario.products)
+        return min(uncapped_score(spent_share(part.uptime), spent_share(part.truth)) for part in parts)
 
     @property
     def products(self) -> Sequence[RunResult | ProductResult]:
@@ -111,3 +127,12 @@ def uncapped_score(uptime_spent: float, correctness_spent: float) -> float:
 
 def spent_share(slo: SloResult) -> float:
     return slo.spent / (slo.budget or 1)
+
+
+def _count_broken(products: Sequence[RunResult | ProductResult]) -> int:
+    return sum(state == "broken" for product in products for state in product.contracts.values())
+
+
+def _overspent_share(products: Sequence[RunResult | ProductResult]) -> float:
+    slos = (slo for product in products for slo in (product.uptime, product.truth))
+    return sum(max(0, slo.spent - slo.budget) / (slo.budget or 1) for slo in slos)

@@ -42,7 +42,7 @@ class Runner:
         budget: float = math.inf,
         saved: TrialOutcomes | None = None,
     ) -> None:
-        self._level = level
+        self.level = level
         self._outcomes: OutcomeDict = {}
         self._pool = pool or InlinePool()
         self._on_progress = on_progress
@@ -62,19 +62,23 @@ class Runner:
         outcomes = {**self._saved, **self._outcomes}
         return {trial: outcome for trial, outcome in outcomes.items() if not outcome.crash}
 
-    def measure(self, wanted: Iterable[RunChoices]) -> OutcomeDict:
-        """Return each play's outcome, running none twice. One that crashes or exceeds the budget has none."""
-        trials = {choices: trial_on_night(self._level, choices) for choices in wanted}
+    def measure(self, wanted: Iterable[RunChoices], until_runs: float = math.inf) -> OutcomeDict:
+        """Return each play's outcome, running none twice. One that crashes or exceeds the budget has none.
+
+        `until_runs` is a lower budget for this call.
+        """
+        trials = {choices: trial_on_night(self.level, choices) for choices in wanted}
         outcomes = self._outcomes
         unknown = dict.fromkeys(trial for trial in trials.values() if trial not in outcomes)
-        new = {trial: True for count, trial in enumerate(unknown, 1) if count <= self.runs_left}
+        affordable = min(self.runs_left, until_runs - self.runs)
+        new = {trial: True for count, trial in enumerate(unknown, 1) if count <= affordable}
         for trial in [trial for trial in new if trial in self._saved]:
             outcomes[trial] = self._saved[trial]
             del new[trial]
             self.runs += 1
             self.reused += 1
         per_task = min(TRIALS_PER_TASK_MAX, math.ceil(len(new) / max(1, self._pool.jobs)))
-        for task in as_completed(submit_trials(self._pool, self._level, new, per_task)):
+        for task in as_completed(submit_trials(self._pool, self.level, new, per_task)):
             finished = task.result()
             outcomes |= finished
             self.runs += len(finished)

@@ -48,7 +48,11 @@ class Promises:
         return max(self.spent(night)) if night.keeps_contracts else float("inf")
 
     def score(self, night: TrialOutcome) -> int:
-        score = round(uncapped_score(*self.spent(night)))
+        """Return the score of a run, or the lowest of its scenarios' scores."""
+        score = min(
+            round(uncapped_score((1 - uptime) / (1 - self.uptime), (1 - correctness) / (1 - self.correctness)))
+            for uptime, correctness in night.worst_shares
+        )
         return score if self.load(night) <= 1 else min(score, MAX_LOSING_SCORE)
 
     def star_thresholds(self, nights: Iterable[TrialOutcome]) -> tuple[int, int]:

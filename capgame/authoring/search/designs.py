@@ -20,33 +20,47 @@ SPREAD_SHARE = 0.35  # of an offer's runs; the others go to the neighbours of it
 BATCH = 4  # neighbours that are tried before the best design is chosen again
 
 
-def design_runs(level: Level) -> dict[str, int]:
-    """Return how many designs are worth trying under each offer; empty if the level has no placement."""
+def design_counts(level: Level) -> dict[str, int]:
+    """Return how many designs each offer has; empty if the level has no placement."""
     if level.placement is None:
         return {}
     placements = list(level.placement.placements())
     with_leaders = sum(count > 0 for placement in placements for _, count in placement)
-    runs = {}
-    for offer in level.offers:
-        designs = with_leaders if role_knob_names(STRATEGIES[offer.strategy]) else len(placements)
-        runs[offer.name] = min(designs, RUNS_PER_OFFER_MAX)
-    return runs
+    return {
+        offer.name: with_leaders if role_knob_names(STRATEGIES[offer.strategy]) else len(placements)
+        for offer in level.offers
+    }
+
+
+def design_runs(level: Level) -> dict[str, int]:
+    """Return how many designs are worth trying under each offer, on one night."""
+    return {offer: min(count, RUNS_PER_OFFER_MAX) for offer, count in design_counts(level).items()}
 
 
 def design_batches(
     space: PlaySpace, offer: str, runs: int, measured: Mapping[Candidate, TrialOutcome]
 ) -> Iterator[list[Candidate]]:
     """Yield at most `runs` plays of an offer. The caller adds each batch to `measured` before asking for the next."""
-    assert space.placement_rules is not None, "the plan must have placement"
-    start = Candidate(offer)
-    spread = islice(_farthest_first(space.placement_rules), round(SPREAD_SHARE * runs))
-    batch = [space.with_placement(start, placement) for placement in spread]
-    tried = [start]
+    batch = spread_designs(space, offer, round(SPREAD_SHARE * runs))
+    tried = [Candidate(offer)]
     while batch:
         yield batch
         tried += batch
         runs -= len(batch)
-        batch = _untried_neighbours(space, tried, measured)[: min(BATCH, runs)]
+        batch = untried_neighbours(space, tried, measured)[: min(BATCH, runs)]
+
+
+def spread_designs(space: PlaySpace, offer: str, count: int) -> list[Candidate]:
+    """Return an offer with placements that differ most from the starting one, and from each other."""
+    assert space.placement_rules is not None, "the plan must have placement"
+    spread = islice(_farthest_first(space.placement_rules), count)
+    return [space.with_placement(Candidate(offer), placement) for placement in spread]
+
+
+def most_even_design(space: PlaySpace, offer: str) -> Candidate:
+    assert space.placement_rules is not None, "the plan must have placement"
+    placement = min(space.placement_rules.placements(), key=lambda counts: sum(count**2 for _, count in counts))
+    return space.with_placement(Candidate(offer), placement)
 
 
 def best_designs(offer: str, measured: Mapping[Candidate, TrialOutcome], count: int) -> list[Candidate]:
@@ -67,7 +81,7 @@ def most_available_design(offer: str, measured: Mapping[Candidate, TrialOutcome]
     return sorted(plays, key=lambda play: -measured[play].uptime)[:1]
 
 
-def _untried_neighbours(
+def untried_neighbours(
     space: PlaySpace, tried: list[Candidate], measured: Mapping[Candidate, TrialOutcome]
 ) -> list[Candidate]:
     """Return the untried neighbours of the best design that has any."""

@@ -21,6 +21,7 @@ from capgame.authoring.search.frontier import SearchResult
 from capgame.authoring.search.ownership import TargetOwners, without_found_promises
 from capgame.authoring.search.standings import best_standings
 from capgame.authoring.search.targets import SearchObstacle
+from capgame.authoring.search.worst_case import worst_run
 from capgame.errors import CapgameError
 from capgame.game.config import find_offer
 from capgame.game.crashes import is_crash
@@ -51,6 +52,13 @@ class Diagnosis:
     edit: Edit | None = None  # what the advice asks for
 
     @property
+    def heading(self) -> str:
+        play = self.play
+        if play.cause:
+            return tr("search.harm-in-scenario", play=play.offer, seed=play.seed, scenario=play.cause)
+        return tr("search.harm-of", play=play.offer, seed=play.seed)
+
+    @property
     def blames_model(self) -> bool:
         return self.edit == WEAKER_MODEL_EDIT
 
@@ -66,7 +74,7 @@ def diagnose_result(level: Level, result: SearchResult, pool: Pool) -> Diagnosis
     worst = min(play.nights, key=lambda night: (promises.load(night) <= 1, night.merit))
     if worst.won and promises.load(worst) <= 1:
         return None
-    run = choices_on_night(level, play.choices, worst.result.seed)
+    run = worst_run(level, choices_on_night(level, play.choices, worst.result.seed), worst)
     if isinstance(result.targets, SearchObstacle) and play.moves:
         # Its moves may only trade one harm for another, as `freeze` turns stale reads into failed requests.
         unattended = _diagnose(PlannedRun(level, replace(run, moves=())), pool)

@@ -8,22 +8,24 @@ import sys
 from collections.abc import Sequence
 
 from capgame.authoring.search.advice import Advice, advise
+from capgame.authoring.search.exploration import default_runs
 from capgame.authoring.search.frontier import (
     DEFAULT_SEEDS,
     SearchedPlay,
     SearchResult,
     best_play_keys,
-    default_runs,
     expected_runs,
     search_frontier,
 )
 from capgame.authoring.search.messages import (
     describe_best,
     describe_cheap_stars,
+    describe_effort,
     describe_verdict,
     describe_weak_promises,
 )
 from capgame.authoring.search.saved_runs import open_saved_runs
+from capgame.authoring.search.standings import is_worth_more_runs, longer_budget
 from capgame.authoring.search.targets import SearchObstacle
 from capgame.authoring.search.writing import require_editable, with_play
 from capgame.errors import CapgameError
@@ -91,10 +93,11 @@ def _describe_status(result: SearchResult) -> str:
 def _describe_advice(level: Level, result: SearchResult, advice: Advice) -> list[str]:
     """Return the paragraphs of the command's advice. Of what went wrong, the editor has room for the largest item."""
     if isinstance(result.targets, SearchObstacle):
-        paragraphs = [describe_verdict(level, result)]
+        paragraphs = [describe_verdict(level, result), describe_effort(level, result)]
+        if is_worth_more_runs(level, result):
+            paragraphs.append(tr("search.editor-more-runs", runs=longer_budget(level, result)))
     else:
         paragraphs = [describe_weak_promises(result.targets.promises), describe_cheap_stars(result)]
     if diagnosis := advice.diagnosis:
-        heading = tr("search.harm-of", play=diagnosis.play.offer, seed=diagnosis.play.seed)
-        paragraphs += [join_sentences(heading, *diagnosis.items[:1]), diagnosis.advice]
+        paragraphs += [join_sentences(diagnosis.heading, *diagnosis.items[:1]), diagnosis.advice]
     return [*filter(None, (*paragraphs, *advice.steps))]

@@ -31,6 +31,7 @@ from capgame.analyses.space import Candidate, PlaySpace
 from capgame.authoring.lint.promises import STAR_STEP
 from capgame.authoring.search.designs import best_designs, design_batches, design_runs, most_available_design
 from capgame.authoring.search.planner import Planner, Prospect, Variation
+from capgame.game.headless import RunChoices
 from capgame.values.pareto import pareto_frontier
 
 BEAM = (10, 3, 2)  # the proposals of a round for the best play, and for the next ones with other moves
@@ -71,6 +72,7 @@ class Explorer:
         self._accepted: dict[Candidate, Candidate] = {}  # each play that ran, and the same without its refused moves
         self._undone_at_heals = cache(self._planner.undone_at_heals)
         self._simpler = cache(self._planner.with_a_response_less)
+        self._keeps_knobs = False
         self._variations = lru_cache(self._list_variations)
         self.measured: dict[Candidate, TrialOutcome] = {}
         self.exhausted = False  # no play that is worth varying had an untried variation
@@ -98,6 +100,18 @@ class Explorer:
             for offer in self._space.level.offers:
                 parents += best_designs(offer.name, self.measured, OPENED_DESIGNS)
                 parents += most_available_design(offer.name, self.measured)
+        yield from self._beam_rounds(budget, parents, opening)
+
+    def explore_moves(self, budget: int, start: Candidate) -> None:
+        """Like `explore`, but vary only the moves of one play."""
+        self._keeps_knobs = True
+        self._tried.add(start)
+        self._measure([start], budget)
+        for _ in self._beam_rounds(budget, list(self.measured), budget - self._runner.runs):
+            pass
+
+    def _beam_rounds(self, budget: int, parents: Iterable[Candidate], opening: int) -> Iterator[int]:
+        """Vary these plays, first with `opening` likely responses. Yield the number of runs after each round."""
         self._parents = {play: self._planner.outline(play) for play in parents}
         unchanged = [_Proposal(play, Variation(play, None, Prospect.LOW)) for play in self._parents]
         openings = _interleave(self._first_responses(play) for play in self._parents)
@@ -177,8 +191,8 @@ class Explorer:
 
     def _measure(self, plays: Iterable[Candidate], budget: int) -> None:
         new = [play for play in dict.fromkeys(plays) if play not in self._accepted]
-        by_choices = {self._space.choices(play, self._seed): play for play in new[: max(0, budget - self._runner.runs)]}
-        for choices, outcome in self._runner.measure(by_choices).items():
+        by_choices = {self._space.choices(play, self._seed): play for play in new}
+        for choices, outcome in self._runner.measure(by_choices, until_runs=budget).items():
             play = by_choices[choices]
             accepted = _without_refused_moves(play, outcome)
             self._accepted |= {play: accepted, accepted: accepted}
@@ -244,7 +258,10 @@ class Explorer:
         return play not in self._finished
 
     def _list_variations(self, play: Candidate) -> tuple[list[Variation], list[Variation]]:
-        return list(self._planner.other_plans(play)), list(self._planner.adjustments(play))
+        adjustments = list(self._planner.adjustments(play))
+        if self._keeps_knobs:
+            adjustments = [variation for variation in adjustments if variation.play.knobs == play.knobs]
+        return list(self._planner.other_plans(play)), adjustments
 
     def _untried(self, parent: Candidate, least: Prospect = Prospect.LOW) -> Iterator[_Proposal]:
         """Yield other plans and adjustments in turn, each kind by its expected gain, and those that failed last."""
@@ -276,9 +293,9 @@ class Explorer:
         return list(islice(filter(claim, proposals), count))
 
 
-def unbeaten(measured: Mapping[Candidate, TrialOutcome], among: Iterable[Candidate]) -> list[Candidate]:
+def unbeaten[P: (Candidate, RunChoices)](measured: Mapping[P, TrialOutcome], among: Iterable[P]) -> list[P]:
     """Return the Pareto frontier, from the most correct to the most available. Of equal plays, the simplest stays."""
-    simplest_first = sorted(among, key=lambda play: play.complexity)
+    simplest_first = sorted(among, key=lambda play: (len(play.moves), len(play.knobs)))
     return pareto_frontier(simplest_first, lambda play: (measured[play].uptime, measured[play].correctness))
 
 

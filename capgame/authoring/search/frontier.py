@@ -11,27 +11,29 @@ from functools import partial
 from statistics import median, median_low
 from typing import Any
 
-from capgame.analyses.reruns.outcome import TrialOutcome, uncapped_score
+from capgame.analyses.reruns.outcome import TrialOutcome, TrialOutcomes, uncapped_score
 from capgame.analyses.reruns.runner import Runner
-from capgame.analyses.space import Candidate, PlaySpace
 from capgame.authoring.lint.findings import LintFinding, schema_findings
 from capgame.authoring.lint.linter import lint_level
 from capgame.authoring.lint.outcome_cache import OutcomeCache
 from capgame.authoring.lint.promises import THIRD_STAR_MIN, Promises, weak_promises
-from capgame.authoring.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play
+from capgame.authoring.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play, uses_lesson
 from capgame.authoring.search.by_cause import choices_on_night, keys_by_cause, written_choices
-from capgame.authoring.search.designs import design_runs
-from capgame.authoring.search.explorer import Explorer, unbeaten
+from capgame.authoring.search.exploration import default_runs, explore
+from capgame.authoring.search.explorer import unbeaten
 from capgame.authoring.search.ownership import TargetOwners, without_found_promises
 from capgame.authoring.search.pruning import Pruner
 from capgame.authoring.search.saved_runs import NO_SAVED_RUNS, SavedRuns
 from capgame.authoring.search.targets import SearchObstacle, Targets, best_play, propose_targets
 from capgame.authoring.search.tuning import Tuner, score_keys
+from capgame.authoring.search.worst_case import measure_worst_cases, open_scenarios
 from capgame.authoring.search.writing import NUMBERED_PLAY, own_play_names, with_proposal
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.decisions import unoffered_knobs
 from capgame.game.headless import RunChoices
+from capgame.game.results.schema import RunResult
+from capgame.game.runs import ScoredRun
 from capgame.game.sweep import sweep_seeds
 from capgame.levels.editing.found_plays import found_play_names
 from capgame.levels.editing.found_targets import STARS, edited_target_names
@@ -45,7 +47,6 @@ from capgame.runtime.pools.base import Pool
 from capgame.values.page_instants import format_page_instant
 from capgame.values.seed import canonical_seed
 
-DEFAULT_RUNS = 240
 RUNS_MAX = 100_000
 DEFAULT_SEEDS = 5
 LINT_ROUNDS_MAX = 3
@@ -56,17 +57,21 @@ FRONTIER_PLAYS_MAX = 8  # neighbours on a long frontier differ by a second, whic
 
 @dataclass(frozen=True, slots=True)
 class SearchedPlay:
-    """A play with its result on the searched night."""
+    """A play with its result on the searched seed."""
 
     offer: str
     knobs: tuple[tuple[str, str], ...]
     moves: tuple[str, ...]
     result: TrialOutcome
 
+    @classmethod
+    def of(cls, play: RunChoices, result: TrialOutcome) -> SearchedPlay:
+        return cls(play.offer, play.knobs, play.moves, result)
+
 
 @dataclass(frozen=True, slots=True)
 class FoundPlay:
-    """A play with its results on every seed, the searched one first."""
+    """A play with its results on every seed, the searched one first. Each is that of its worst scenario."""
 
     name: str
     choices: RunChoices  # for any seed
@@ -131,6 +136,8 @@ class SearchResult:
     reused: int = 0  # runs that an earlier search made
     kept: tuple[str, ...] = ()  # for `--write`: the names of the author's targets
     other_stars: tuple[int, int] | None = None  # they would suit the plays better than the author's, which were kept
+    scenarios: tuple[str, ...] = ()  # those of the searched seed by whose worst a play is judged
+    designs_tried: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,11 +148,6 @@ class _Proposal:
     text: str = ""
     other_promises: Promises | None = None
     other_stars: tuple[int, int] | None = None
-
-
-def default_runs(level: Level, move_runs: int = DEFAULT_RUNS) -> int:
-    """Return the search's default budget. A level's designs don't use up the runs that its moves need."""
-    return move_runs + sum(design_runs(level).values())
 
 
 def search_frontier(
@@ -162,25 +164,19 @@ def search_frontier(
 ) -> SearchResult:
     """Find a level's best plays, and propose promises and stars that fit them. Raises BadInput for an invalid seed.
 
-    The search makes at most `budget` runs (default: `default_runs`), but at least one for each offer.
+    The search makes at most `budget` runs (default: `default_runs`), but it runs each offer in every scenario.
     With `writes`, the author's targets and plays stay, and the result has the new text.
     """
-    budget = default_runs(level) if budget is None else budget
     seed = configure_run(level, seed=seed).seed
+    budget = default_runs(level, seed=seed) if budget is None else budget
     others = [other for other in sweep_seeds(level, seed_count) if canonical_seed(other) != canonical_seed(seed)]
     seeds = (seed, *others)[:seed_count]
-    space = PlaySpace(level, seed)
     runner = Runner(level, pool, on_progress, saved=saved.search.load(level))
-
-    def searched(play: Candidate) -> SearchedPlay:
-        return SearchedPlay(play.offer, play.knobs, space.script(play), explorer.measured[play])
-
-    explorer: Explorer = Explorer(space, runner, seed, lambda play: on_best(searched(play)))
     try:
-        explorer.explore(budget)
+        explored = explore(level, runner, seed, budget, lambda play, result: on_best(SearchedPlay.of(play, result)))
         search_runs = runner.runs
-        measured = explorer.plays
-        proposer = _Proposer(space, runner, seeds, measured, partial(_lint_with, level, pool, saved.lint))
+        measured = explored.plays
+        proposer = _Proposer(level, runner, seeds, measured, partial(_lint_with, level, pool, saved.lint))
         proposal = proposer.for_writing() if writes else proposer.for_pasting()
         shortcut = find_shortcut(level, runner, seed, measured, int(SHORTCUT_SHARE * budget))
     finally:
@@ -189,7 +185,7 @@ def search_frontier(
         seeds=seeds,
         budget=budget,
         runs=search_runs,
-        exhausted=explorer.exhausted,
+        exhausted=explored.exhausted,
         frontier=proposer.frontier,
         plays=proposal.plays,
         targets=proposal.targets,
@@ -201,6 +197,8 @@ def search_frontier(
         reused=runner.reused,
         kept=_kept_targets(level, proposal.targets) if writes else (),
         other_stars=proposal.other_stars,
+        scenarios=open_scenarios(level, seed),
+        designs_tried=explored.designs_tried,
     )
 
 
@@ -209,9 +207,7 @@ def _kept_targets(level: Level, targets: Targets | SearchObstacle) -> tuple[str,
     return tuple(name for name in TargetOwners.of_level(level).author if not (name == STARS and has_other_stars))
 
 
-def find_shortcut(
-    level: Level, runner: Runner, seed: str, measured: Mapping[Candidate, TrialOutcome], runs: int
-) -> SearchedPlay | None:
+def find_shortcut(level: Level, runner: Runner, seed: str, measured: TrialOutcomes, runs: int) -> SearchedPlay | None:
     """Return the best play that earns three stars without what `lesson.without` names.
 
     The main search drifts towards the lesson's moves. So if it met no such play, another searches without them.
@@ -220,22 +216,18 @@ def find_shortcut(
     if not lesson:
         return None
 
-    def shortcuts(plays: Mapping[Candidate, TrialOutcome]) -> dict[Candidate, TrialOutcome]:
+    def shortcuts(plays: TrialOutcomes) -> TrialOutcomes:
         return {
             play: outcome
             for play, outcome in plays.items()
-            if outcome.stars == 3
-            and not (play.knobs if lesson == PLAN_LESSON else any(move.verb in lesson for move in play.moves))
+            if outcome.stars == 3 and not (play.knobs if lesson == PLAN_LESSON else uses_lesson(level, play))
         }
 
     moves = replace(level.moves, allow=tuple(verb for verb in level.moves.allow if verb not in lesson))
-    space = PlaySpace(replace(level, moves=moves, plan_knobs=() if lesson == PLAN_LESSON else level.plan_knobs), seed)
-    if not (found := shortcuts(measured)):
-        explorer = Explorer(space, runner, seed)
-        explorer.explore(runner.runs + runs)
-        found = shortcuts(explorer.plays)
+    restricted = replace(level, moves=moves, plan_knobs=() if lesson == PLAN_LESSON else level.plan_knobs)
+    found = shortcuts(measured) or shortcuts(explore(restricted, runner, seed, runner.runs + runs).plays)
     best = max(found, key=lambda play: (found[play].score, -len(play.moves)), default=None)
-    return None if best is None else SearchedPlay(best.offer, best.knobs, space.script(best), found[best])
+    return None if best is None else SearchedPlay.of(best, found[best])
 
 
 def proposed_keys(level: Level, targets: Targets | SearchObstacle, plays: Sequence[FoundPlay]) -> dict[str, Any]:
@@ -249,7 +241,14 @@ def best_play_keys(level: Level, play: SearchedPlay) -> dict[str, Any]:
     """Return an entry of `plays` for the best play of an unfinished search."""
     seed = play.result.result.seed
     other_seed = "" if canonical_seed(seed) == canonical_seed(level.seed) else seed
-    return _play_keys(UNFINISHED_PLAY, play, seed=other_seed, expect=[_claim(play.result.stars)])
+    return _play_keys(UNFINISHED_PLAY, play, seed=other_seed, expect=[_claim(_own_night(level, play.result).stars)])
+
+
+def _own_night(level: Level, outcome: TrialOutcome) -> TrialOutcome:
+    """Return what a play's claims are checked against: the whole drill, or else the scenario that its seed selects."""
+    if level.drill:
+        return outcome
+    return next((scenario for scenario in outcome.scenarios if not scenario.result.cause_forced), outcome)
 
 
 def _play_keys(name: str, play: FoundPlay | SearchedPlay, **others: object) -> dict[str, Any]:
@@ -264,7 +263,9 @@ def _claim(stars: int) -> str:
 def expected_runs(level: Level, budget: int, seed_count: int) -> int:
     """Estimate the runs of a search, of pruning and confirming its plays, and of vetting a few of them."""
     budget += int(SHORTCUT_SHARE * budget) * bool(level.lesson.without)
-    return budget + (FRONTIER_PLAYS_MAX + 3 * len(level.offers)) * (seed_count + 1) + 3 * OTHER_NIGHTS
+    scenario_count = len(open_scenarios(level, level.seed)) or 1
+    confirming = (FRONTIER_PLAYS_MAX + 3 * len(level.offers)) * (seed_count + 1) * scenario_count
+    return budget + confirming + 3 * OTHER_NIGHTS * (scenario_count if level.drill else 1)
 
 
 class _Proposer:
@@ -272,31 +273,30 @@ class _Proposer:
 
     def __init__(
         self,
-        space: PlaySpace,
+        level: Level,
         runner: Runner,
         seeds: Sequence[str],
-        measured: Mapping[Candidate, TrialOutcome],
+        measured: TrialOutcomes,
         lint: Callable[[str], list[LintFinding]],
     ) -> None:
-        self._level = space.level
+        self._level = level
         self._runner = runner
         self._lint = lint
-        self._is_varied = runner.runs > len(space.level.offers)
-        self._tried = {space.choices(play, ""): result for play, result in measured.items()}
-        frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
-        self._frontier = [space.choices(play, "") for play in frontier]
+        self._is_varied = runner.runs > len(level.offers) * (len(open_scenarios(level, seeds[0])) or 1)
+        self._tried = measured
+        self._frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
         self._pruned: dict[RunChoices, RunChoices] = {}
-        self._owners = TargetOwners.of_level(space.level)
-        self._pruner = Pruner(space.level, runner, seeds)
-        self._tuner = Tuner(space.level, runner, seeds)
-        self._tuner.starting_promises = Promises.of_level(without_found_promises(space.level))
-        self._confirm(_finalists(space, frontier, measured))
+        self._owners = TargetOwners.of_level(level)
+        self._pruner = Pruner(level, runner, seeds)
+        self._tuner = Tuner(level, runner, seeds)
+        self._tuner.starting_promises = Promises.of_level(without_found_promises(level))
+        self._confirm(_finalists(level, self._frontier, measured))
         self._confirm_reference()
 
     @property
     def frontier(self) -> tuple[SearchedPlay, ...]:
         plays = zip(self._on_frontier, self._frontier, strict=True)
-        return tuple(SearchedPlay(play.offer, play.knobs, play.moves, self._tried[tried]) for play, tried in plays)
+        return tuple(SearchedPlay.of(play, self._tried[tried]) for play, tried in plays)
 
     @property
     def _on_frontier(self) -> list[RunChoices]:
@@ -330,7 +330,9 @@ class _Proposer:
             return free
         if free.unmet:  # those promises would only lead to the next finding
             return kept
-        if all(name in self._owners.template and name not in weak_promises(promises) for name in changed):
+        if any(name in weak_promises(promises) for name in changed):
+            return kept
+        if all(name in self._owners.template for name in changed):
             return free
         return replace(kept, other_promises=promises)
 
@@ -388,9 +390,8 @@ class _Proposer:
         known = len(tuner.plays), len(tuner.tricks)
         for finding in findings:
             if run := finding.better_run:
-                moves = tuple(f"{format_page_instant(move.at_us, page_times(level))} {move.text}" for move in run.moves)
                 knobs = ((PLACE, run.knobs[PLACE]),) if level.placement else ()
-                self._confirm([RunChoices(run.offer, knobs=knobs, moves=moves)])
+                self._confirm([RunChoices(run.offer, knobs=knobs, moves=_script_of(level, run))])
             if finding.unwanted_win and (trick := TrialOutcome(finding.unwanted_win)) not in tuner.tricks:
                 tuner.tricks.append(trick)
         return known != (len(tuner.plays), len(tuner.tricks))
@@ -435,6 +436,14 @@ class _Proposer:
         return replace(draft, unmet=tuple(unmet), text=text)
 
 
+def _script_of(level: Level, run: RunResult) -> tuple[str, ...]:
+    """Return a run's moves as a play writes them, so that they fit other nights."""
+    if run.scenarios:
+        return run.runbook
+    pages = page_times(ScoredRun(level, run).level)
+    return tuple(f"{format_page_instant(move.at_us, pages)} {move.text}" for move in run.moves)
+
+
 def _is_idle(play: RunChoices) -> bool:
     return not (play.knobs or play.moves or keys_by_cause(play))
 
@@ -445,10 +454,10 @@ def _best_by_offer(results: Mapping[RunChoices, TrialOutcome], promises: Promise
     return [best_play({play: score for play, score in scores.items() if play.offer == offer}) for offer in offers]
 
 
-def _spread(frontier: Sequence[Candidate], measured: Mapping[Candidate, TrialOutcome]) -> list[Candidate]:
+def _spread(frontier: Sequence[RunChoices], measured: TrialOutcomes) -> list[RunChoices]:
     """Return both ends of the frontier, and then repeatedly the play that is farthest from those already taken."""
 
-    def distance_to_taken(play: Candidate) -> float:
+    def distance_to_taken(play: RunChoices) -> float:
         here = measured[play]
         return min(
             abs(here.uptime - measured[other].uptime) + abs(here.correctness - measured[other].correctness)
@@ -461,19 +470,13 @@ def _spread(frontier: Sequence[Candidate], measured: Mapping[Candidate, TrialOut
     return taken
 
 
-def _finalists(
-    space: PlaySpace, frontier: Sequence[Candidate], measured: Mapping[Candidate, TrialOutcome]
-) -> Iterator[RunChoices]:
+def _finalists(level: Level, frontier: Sequence[RunChoices], measured: TrialOutcomes) -> Iterator[RunChoices]:
     """Yield the plays that are worth running on every seed."""
-    level = space.level
-
-    def best_of(plays: Iterable[Candidate]) -> list[RunChoices]:
-        return _best_by_offer({space.choices(play, ""): measured[play] for play in plays}, Promises.of_level(level))
-
-    yield from (space.choices(play, "") for play in _spread(frontier, measured))
-    yield from best_of(measured)
-    yield from filter(_is_idle, (space.choices(play, "") for play in measured))
-    yield from best_of(play for play in measured if any(move.verb in level.lesson.without for move in play.moves))
+    promises = Promises.of_level(level)
+    yield from _spread(frontier, measured)
+    yield from _best_by_offer(measured, promises)
+    yield from filter(_is_idle, measured)
+    yield from _best_by_offer({play: measured[play] for play in measured if uses_lesson(level, play)}, promises)
 
 
 def _offered_plays(level: Level, plays: Iterable[RunChoices]) -> list[RunChoices]:
@@ -499,7 +502,9 @@ def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Se
         return targets
     targets = tuner.propose([])
     if isinstance(targets, SearchObstacle) and tuner.kept_reference:
-        targets = propose_targets([*tuner.plays.values()], tuner.starting_promises, [], kept=tuner.kept_promises)
+        targets = propose_targets(
+            [*tuner.plays.values()], tuner.starting_promises, [], kept=tuner.kept_promises, lowest=tuner.lowest_promise
+        )
         return SearchObstacle.REFERENCE_LOSES if isinstance(targets, Targets) else targets
     if targets is SearchObstacle.PROMISE_UNMET:
         return tuner.propose([], forgiving=True)
@@ -518,6 +523,8 @@ def _separating_targets(level: Level, tuner: Tuner, *, varied: bool) -> Targets 
     idle = [play for play in tuner.plays if _is_idle(play)]
     idle.sort(key=lambda play: uncapped_score(*promises.spent(tuner.plays[play].nights[0])))
     targets = tuner.propose(idle) if varied else SearchObstacle.NOTHING_TO_VARY
+    if targets is SearchObstacle.IDLE_AS_GOOD and not _can_win(tuner):
+        return SearchObstacle.PROMISE_UNMET
     if _separates_wins(targets) or not level.lesson.choice or level.lesson.without:
         return targets
     # Choosing the right offer may be all that such a level asks.
@@ -528,6 +535,13 @@ def _separating_targets(level: Level, tuner: Tuner, *, varied: bool) -> Targets 
         if isinstance(targets, SearchObstacle) and isinstance(proposal, Targets):
             targets = proposal
     return targets
+
+
+def _can_win(tuner: Tuner) -> bool:
+    """Return whether any play, even an idle one, keeps the loosest promises that may be proposed."""
+    start = tuner.starting_promises
+    loosest = Promises(min(start.uptime, tuner.lowest_promise), min(start.correctness, tuner.lowest_promise))
+    return any(all(loosest.load(night) <= 1 for night in play.nights) for play in tuner.plays.values())
 
 
 def _separates_wins(targets: Targets | SearchObstacle) -> bool:
@@ -547,13 +561,14 @@ def _found_plays(
 ) -> tuple[FoundPlay, ...]:
     ordered = sorted(tuner.plays.values(), key=lambda play: (-play.nights[0].correctness, play.nights[0].uptime))
     runs = {play.choices: choices_on_night(level, play.choices, level.seed) for play in ordered}
-    results = runner.measure(runs.values())
+    results = measure_worst_cases(runner, runs.values())
     own_nights = {play: results[run] for play, run in runs.items() if run in results}
     promises = targets.promises if isinstance(targets, Targets) else Promises.of_level(level)
     reference = targets.reference if isinstance(targets, Targets) else None
     names = _name_plays(list(own_nights), _best_by_offer(own_nights, promises), reference or tuner.kept_reference)
     found = []
-    for play, night in own_nights.items():
+    for play, outcome in own_nights.items():
+        night = _own_night(level, outcome)
         stars = targets.stars_for(night) if isinstance(targets, Targets) else night.stars
         expect = (_claim(stars),)
         nights = tuner.plays[play].nights

@@ -8,11 +8,12 @@ from itertools import product
 from capgame.authoring.lint.placement_notes import only_region, spreading_advice
 from capgame.authoring.lint.promises import PROMISE_NAMES, SHARES, THIRD_STAR_MIN, Promises, weak_promises
 from capgame.authoring.search.by_cause import describe_by_cause, keys_by_cause
+from capgame.authoring.search.designs import design_counts
 from capgame.authoring.search.edits import edit_of_targets
 from capgame.authoring.search.frontier import FoundPlay, SearchedPlay, SearchResult
 from capgame.authoring.search.ownership import TargetOwners
-from capgame.authoring.search.standings import best_standings, lacks_useful_move, objects_to_idling
-from capgame.authoring.search.targets import SearchObstacle
+from capgame.authoring.search.standings import best_standings, has_sure_win, lacks_useful_move, objects_to_idling
+from capgame.authoring.search.targets import LOWEST_PROMISE, SearchObstacle
 from capgame.errors import with_advice
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.editing.found_targets import STARS, written_target_keys
@@ -50,6 +51,24 @@ def describe_verdict(level: Level, result: SearchResult) -> str:
         verdict = tr("search.targets", offers=join_names(result.targets.winning_offers))
     lint = tr("search.lint-fails", count=len(result.unmet)) if result.unmet else tr("search.lint-passes")
     return join_sentences(verdict, lint)
+
+
+def describe_effort(level: Level, result: SearchResult) -> str:
+    """Say what the search tried, and what it left out that may matter."""
+    sentences = []
+    seed = result.seeds[0]
+    if result.scenarios:
+        tried = "search.made-all-runs" if result.exhausted else "search.made-runs"
+        sentences.append(tr("search.by-worst", scenarios=join_names(result.scenarios)))
+        sentences.append(tr(tried, count=result.runs, seed=seed))
+    else:
+        sentences.append(tr("search.tried-all" if result.exhausted else "search.tried", count=result.runs, seed=seed))
+    designs = sum(design_counts(level).values())
+    if designs and (result.scenarios or not has_sure_win(result)):
+        sentences.append(tr("search.designs-tried", tried=result.designs_tried, count=designs))
+    if result.scenarios and level.moves.allow and not level.drill:
+        sentences.append(tr("search.same-moves"))
+    return join_sentences(*sentences, tr("search.not-a-proof"))
 
 
 def describe_weak_promises(promises: Promises) -> str:
@@ -92,8 +111,7 @@ def describe_other_promises(level: Level, result: SearchResult) -> str:
         return ""
     given = TargetOwners.of_level(level).given_promises
     edit = edit_of_targets(level, result.other_promises.texts_that_differ(Promises.of_level(level), given))
-    advice = tr("search.other-promises", edit=edit.describe(level))
-    return join_sentences(advice, describe_weak_promises(result.other_promises))
+    return tr("search.other-promises", edit=edit.describe(level))
 
 
 def describe_kept_targets(level: Level, result: SearchResult) -> str:
@@ -141,13 +159,17 @@ def _describe_obstacle(level: Level, result: SearchResult) -> str:
 
 def _describe_unmet_promise(level: Level, result: SearchResult) -> str:
     """Name a promise that no play keeps, or else both, with the worst figures of the play that comes closest."""
+    given = TargetOwners.of_level(level).given_promises
     promises = Promises.of_level(level)
-    written = TargetOwners.of_level(level).given_promises or PROMISE_NAMES
     plays = [play for play in result.plays if all(night.keeps_contracts for night in play.nights)]
     if not plays:  # every run crashed
         return tr("search.no-targets")
 
-    names = [name for name in written if all(_worst(play, name) < getattr(promises, name) for play in plays)] or written
+    out_of_reach = [name for name in PROMISE_NAMES if all(_worst(play, name) < LOWEST_PROMISE for play in plays)]
+    unmet = [name for name in PROMISE_NAMES if all(_worst(play, name) < getattr(promises, name) for play in plays)]
+    names = [name for name in unmet if name in (*given, *out_of_reach)]
+    if not names:  # each can be kept, but not together
+        names = list(PROMISE_NAMES)
     closest = min(
         plays, key=lambda play: max((1 - _worst(play, name)) / (1 - getattr(promises, name)) for name in names)
     )

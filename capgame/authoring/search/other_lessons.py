@@ -142,6 +142,8 @@ def _describe_hidden_harm(level: Level, plays: Sequence[FoundPlay], replayed: Se
         after = first_nights.get(play.choices)
         if not play.is_idle or after is None or after.correctness >= promises.correctness:
             continue
+        if not after.keeps_contracts:  # the offer loses under any model
+            continue
         total = sum(before.result.counts.values())
         halves_the_cost = 2 * (1 - after.correctness) < 1 - before.correctness  # not if stale reads are cheap anyway
         if halves_the_cost and 2 * _stale_reads(before) > total:

@@ -9,6 +9,7 @@ from capgame.analyses.reruns.outcome import TrialOutcome
 from capgame.analyses.reruns.runner import Runner
 from capgame.authoring.search.by_cause import choices_on_night
 from capgame.authoring.search.explorer import NOTABLE_GAIN
+from capgame.authoring.search.worst_case import measure_worst_cases
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 
@@ -26,7 +27,7 @@ class Pruner:
         plays = list(plays)
         # One batch lets the workers share the runs, and the runs their beginnings.
         shorter = [other for play in plays for other in _with_a_move_less(play)]
-        self._runner.measure(choices_on_night(self._level, play, self._seeds[0]) for play in shorter)
+        measure_worst_cases(self._runner, (choices_on_night(self._level, play, self._seeds[0]) for play in shorter))
         return {play: self._shortest(play) for play in plays}
 
     def _shortest(self, play: RunChoices) -> RunChoices:
@@ -39,13 +40,13 @@ class Pruner:
     def _does_as_well(self, shorter: RunChoices, play: RunChoices) -> bool:
         for seed in self._seeds:
             runs = [choices_on_night(self._level, choices, seed) for choices in (shorter, play)]
-            outcomes = self._runner.measure(runs)
+            outcomes = measure_worst_cases(self._runner, runs)
             if any(run not in outcomes for run in runs):  # it crashed
                 return False
             after, before = (outcomes[run] for run in runs)
             if seed == self._seeds[0] and _figures(after) != _figures(before):
                 return False
-            if _is_notably_worse(after, before):
+            if any(map(_is_notably_worse, after.scenarios, before.scenarios, strict=True)):
                 return False
         return True
 
@@ -56,7 +57,8 @@ def _with_a_move_less(play: RunChoices) -> list[RunChoices]:
 
 
 def _figures(outcome: TrialOutcome) -> list[object]:
-    return [(product.uptime.value, product.truth.value, product.contracts) for product in outcome.products]
+    products = (product for scenario in outcome.scenarios for product in scenario.products)
+    return [(product.uptime.value, product.truth.value, product.contracts) for product in products]
 
 
 def _is_notably_worse(after: TrialOutcome, before: TrialOutcome) -> bool:

@@ -6,28 +6,30 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from capgame.analyses.anchors import find_anchors
-from capgame.analyses.reruns.outcome import TrialOutcome
+from capgame.analyses.reruns.outcome import TrialOutcome, TrialOutcomes
 from capgame.analyses.reruns.runner import Runner
-from capgame.analyses.reruns.trials import trial_on_night
 from capgame.analyses.space import Candidate, PlaySpace
-from capgame.authoring.lint.promises import STAR_STEP, Promises
+from capgame.authoring.lint.promises import STAR_STEP, Promises, weak_promises
 from capgame.authoring.search.diagnosis import Diagnosis
 from capgame.authoring.search.edits import Edit, edit_of_targets
 from capgame.authoring.search.frontier import SearchResult, search_frontier
-from capgame.authoring.search.messages import describe_weak_promises
 from capgame.authoring.search.ownership import TargetOwners, without_found_promises
 from capgame.authoring.search.planner import Planner, Prospect
 from capgame.authoring.search.saved_runs import SavedRuns
+from capgame.authoring.search.scenario_scripts import with_common_script
 from capgame.authoring.search.standings import best_standings, lacks_useful_move, objects_to_idling
 from capgame.authoring.search.targets import ConfirmedPlay, SearchObstacle, Targets, best_play
 from capgame.authoring.search.tuning import Tuner
+from capgame.authoring.search.worst_case import measure_worst_cases, worst_run
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.i18n import join_sentences, tr
 from capgame.levels.level import Level
+from capgame.levels.timed_moves import parse_written_move
 from capgame.runtime.pools.base import Pool
 from capgame.sim.moves import VERBS
-from capgame.sim.moves.parser import parse_timed_move
+from capgame.sim.nemesis.targets import target_names
 from capgame.values.units import format_fraction
 
 RESPONSE_RUNS_MAX = 160  # for the verbs that a level doesn't allow
@@ -117,24 +119,27 @@ class _RemedyFinder:
         return ""
 
     def _best_response_by_verb(self) -> Iterator[RunChoices]:
-        """Yield the best response on the searched night for each verb that isn't allowed, if it is any help."""
+        """Yield the best response on the searched seed for each verb that isn't allowed, if it is any help."""
         level = self._level
         seed = self._result.seeds[0]
         permissive = Edit("moves", {"allow": [*level.moves.allow, *_addable_verbs(level)]}).apply(level)
         runner = self._runner(permissive)
-        runner.budget = RESPONSE_RUNS_MAX
-        unattended = runner.measure(RunChoices(play.offer, seed, play.knobs) for play in self._best)
+        runner.budget = RESPONSE_RUNS_MAX * max(1, len(self._result.scenarios))
+        unattended = measure_worst_cases(runner, (RunChoices(play.offer, seed, play.knobs) for play in self._best))
         to_beat = max(map(_score, unattended.values()), default=0) + STAR_STEP
-        responses = _first_responses(permissive, seed, self._best)
+        responses = _first_responses(permissive, unattended)
         for verb in VERBS:
             plays = [play for play in responses.get(verb, ()) if _missing_verbs(level, play)]
-            outcomes = runner.measure(plays)
-            scores = {play: _score(night) for play, night in outcomes.items() if not night.refused_moves}
+            outcomes = measure_worst_cases(runner, plays)
+            scores = {play: _score(night) for play, night in outcomes.items() if not _has_refused_move(night)}
             if max(scores.values(), default=0) > to_beat:
                 yield best_play(scores)
 
     def _advise_score(self, tuner: Tuner) -> str:
-        """Name the contracts to drop if every play breaks one, and as few promises as possible to loosen."""
+        """Name the contracts to drop if every play breaks one, and as few promises as possible to loosen.
+
+        A promise is not loosened so far that it means little.
+        """
         level = self._level
         keys = {}
         if tuner.propose([]) is SearchObstacle.CONTRACT_BROKEN:
@@ -143,11 +148,12 @@ class _RemedyFinder:
         for kept in dict.fromkeys([self._given, *((name,) for name in reversed(self._given)), ()]):
             tuner.kept_promises = kept
             targets = tuner.propose([])
-            if isinstance(targets, Targets):
-                loosened = targets.promises.texts_that_differ(Promises.of_level(level), self._given)
+            if isinstance(targets, SearchObstacle):
+                continue
+            loosened = targets.promises.texts_that_differ(Promises.of_level(level), self._given)
+            if not any(name in loosened for name in weak_promises(targets.promises)):
                 edit = edit_of_targets(level, {**keys, **loosened})
-                advice = tr("search.loosen", edit=edit.describe(level), offer=targets.reference.offer)
-                return join_sentences(advice, describe_weak_promises(targets.promises))
+                return tr("search.loosen", edit=edit.describe(level), offer=targets.reference.offer)
         return ""
 
     def _advise_choice(self) -> str:
@@ -171,7 +177,7 @@ class _RemedyFinder:
             return ""
         changed = again.other_promises.texts_that_differ(Promises.of_level(level), self._given)
         also = tr("search.choice-needs", edit=edit_of_targets(level, changed).describe(level))
-        return join_sentences(advice, also, describe_weak_promises(again.other_promises))
+        return join_sentences(advice, also)
 
     def _search_again(self, level: Level) -> SearchResult:
         seeds = self._result.seeds
@@ -181,7 +187,8 @@ class _RemedyFinder:
         )
 
     def _kept_contracts(self, play: ConfirmedPlay) -> list[str]:
-        broken = [name for night in play.nights for name, state in night.result.contracts.items() if state == "broken"]
+        results = [scenario.result for night in play.nights for scenario in night.scenarios]
+        broken = [name for result in results for name, state in result.contracts.items() if state == "broken"]
         return [name for name in self._level.score.contracts if name not in broken]
 
     def _tuner(self, level: Level, plays: Sequence[RunChoices]) -> Tuner:
@@ -202,17 +209,31 @@ def _score(night: TrialOutcome) -> int:
     return round(night.balance) if night.keeps_contracts else 0
 
 
-def _first_responses(level: Level, seed: str, plays: Sequence[RunChoices]) -> dict[str, list[RunChoices]]:
-    """Return, by verb, the responses at the start of a fault that each play's offer and knobs allow."""
-    space = PlaySpace(level, seed)
-    planner = Planner(space, find_anchors(level, seed))
+def _has_refused_move(outcome: TrialOutcome) -> bool:
+    """Return whether a move is refused in every scenario. In some, it may simply not be needed."""
+    return all(scenario.refused_moves for scenario in outcome.scenarios)
+
+
+def _first_responses(level: Level, unattended: TrialOutcomes) -> dict[str, list[RunChoices]]:
+    """Return, by verb, the responses at the start of a fault in each play's worst scenario."""
     by_verb: dict[str, list[RunChoices]] = {}
-    for play in plays:
+    for play, outcome in unattended.items():
+        space = PlaySpace(level, play.seed, worst_run(level, play, outcome).cause)
+        planner = Planner(space, find_anchors(space.level, play.seed))
         for variation in planner.other_plans(Candidate(play.offer, play.knobs)):
             response = variation.play
-            if variation.prospect is Prospect.HIGH and space.is_playable(response):
-                by_verb.setdefault(response.moves[0].verb, []).append(space.choices(response, seed))
+            if variation.prospect is not Prospect.HIGH or not space.is_playable(response):
+                continue
+            if not _boots_in_dead_region(PlannedRun(level, space.choices(response, play.seed)).level, response):
+                script = with_common_script(level, play, space.script(response))
+                by_verb.setdefault(response.moves[0].verb, []).append(script)
     return by_verb
+
+
+def _boots_in_dead_region(night: Level, play: Candidate) -> bool:
+    """Return whether a play boots a machine whose whole region goes down. The simulator allows that; reality won't."""
+    dead = [name for fault in night.faults if fault.spec.crashes for name in target_names(fault)]
+    return any(move.row.boots and night.cluster.region_of(move.args[0]) in dead for move in play.moves)
 
 
 def _addable_verbs(level: Level) -> list[str]:
@@ -221,5 +242,5 @@ def _addable_verbs(level: Level) -> list[str]:
 
 
 def _missing_verbs(level: Level, play: RunChoices) -> list[str]:
-    verbs = (parse_timed_move(text).row.origin.name for text in trial_on_night(level, play).moves)
+    verbs = (parse_written_move(level, line).row.origin.name for line in play.moves)
     return [verb for verb in dict.fromkeys(verbs) if verb not in level.moves.allow]

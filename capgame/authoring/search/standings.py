@@ -6,7 +6,9 @@ from dataclasses import dataclass
 from statistics import median_low
 
 from capgame.authoring.lint.findings import LintFinding
-from capgame.authoring.search.frontier import FoundPlay, SearchResult
+from capgame.authoring.search.designs import design_counts
+from capgame.authoring.search.exploration import default_runs
+from capgame.authoring.search.frontier import RUNS_MAX, FoundPlay, SearchResult
 from capgame.authoring.search.targets import SearchObstacle, Targets
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name
@@ -66,3 +68,22 @@ def idle_standing(result: SearchResult, offer: str) -> Standing | None:
         if play.offer == offer and play.is_idle:
             return standing_of(play, result.targets)
     return None
+
+
+def has_sure_win(result: SearchResult) -> bool:
+    """Return whether a play wins on every seed, under the proposed promises or else the level's."""
+    return any(standing_of(play, result.targets).wins == len(play.nights) for play in result.plays)
+
+
+def is_worth_more_runs(level: Level, result: SearchResult) -> bool:
+    """Return whether the search found no sure win, and stopped only for lack of runs."""
+    has_more_to_try = not result.exhausted and bool(level.moves.allow or level.plan_knobs)
+    return has_more_to_try and result.budget < RUNS_MAX and not has_sure_win(result)
+
+
+def has_untried_designs(level: Level, result: SearchResult) -> bool:
+    return result.designs_tried < sum(design_counts(level).values())
+
+
+def longer_budget(level: Level, result: SearchResult) -> int:
+    return min(RUNS_MAX, max(default_runs(level, seed=result.seeds[0]), 4 * result.budget))

@@ -18,6 +18,7 @@ from capgame.authoring.lint.rules import GOOD_NIGHTS_MIN
 from capgame.authoring.lint.variations import OTHER_NIGHTS
 from capgame.game.headless import RunChoices
 
+LOWEST_PROMISE = 0.4  # of those that a search proposes; a region that is cut off may have just over half the customers
 THIRD_STAR_WANTED = 700  # leaves a hundred points each for wins with one star and with two
 ENOUGH_MARGIN = 0.25  # of a budget; more room for luck is no reason to move further from the author's promises
 
@@ -62,8 +63,8 @@ class SearchObstacle(StrEnum):
     NOTHING_TO_VARY = "nothing-to-vary"
     CONTRACT_BROKEN = "contract-broken"
     IDLE_AS_GOOD = "idle-as-good"
-    PROMISE_UNMET = "promise-unmet"  # this and the next only when writing
-    REFERENCE_LOSES = "reference-loses"
+    PROMISE_UNMET = "promise-unmet"
+    REFERENCE_LOSES = "reference-loses"  # only when writing
 
 
 class _Rating(NamedTuple):
@@ -86,14 +87,16 @@ def propose_targets(
     idle: Sequence[TrialOutcome],
     tricks: Sequence[TrialOutcome] = (),
     kept: Collection[str] = (),
+    lowest: float = 0,
 ) -> Targets | SearchObstacle:
     """Return targets with which one of the plays wins, and `idle` lose. So do `tricks`, if possible.
 
-    The promises that `kept` names stay as they are.
+    The promises that `kept` names stay as they are. The others don't change to a value below `lowest`.
     """
     if plays and not any(all(night.keeps_contracts for night in play.nights) for play in plays):
         return SearchObstacle.CONTRACT_BROKEN
-    shares = ((getattr(current, name), *(() if name in kept else SHARES)) for name in PROMISE_NAMES)
+    allowed = [share for share in SHARES if share >= lowest]
+    shares = ((getattr(current, name), *(() if name in kept else allowed)) for name in PROMISE_NAMES)
     grid = (Promises(*pair) for pair in product(*shares))
     rated = [rated for promises in grid if (rated := _rate(promises, current, plays, idle, tricks))]
     if not rated:

@@ -16,10 +16,12 @@ from capgame.authoring.lint.variations import (
     delayed_trial,
     other_night_trials,
     play_per_cause,
+    scored_plays,
     trial_without_lesson,
 )
 from capgame.authoring.search.by_cause import as_play, choices_on_night
 from capgame.authoring.search.targets import (
+    LOWEST_PROMISE,
     ConfirmedPlay,
     SearchObstacle,
     Targets,
@@ -27,6 +29,7 @@ from capgame.authoring.search.targets import (
     propose_targets,
     winning_offers,
 )
+from capgame.authoring.search.worst_case import measure_worst_cases
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
@@ -48,12 +51,13 @@ class Tuner:
         self.plans_ahead = False  # whether a slow player answers the forecast in time
         self.starting_promises = Promises.of_level(level)  # proposals stay near them
         self.kept_promises: tuple[str, ...] = ()
+        self.lowest_promise = LOWEST_PROMISE
         self.kept_reference: RunChoices | None = None
 
     def confirm(self, plays: Iterable[RunChoices]) -> None:
         new = (play for play in plays if play not in self.plays)
         runs = {play: [choices_on_night(self._level, play, seed) for seed in self._seeds] for play in new}
-        results = self._runner.measure(run for nights in runs.values() for run in nights)
+        results = measure_worst_cases(self._runner, (run for nights in runs.values() for run in nights))
         for play, nights in runs.items():
             if nights[0] in results:
                 self.plays[play] = ConfirmedPlay(play, tuple(results[run] for run in nights if run in results))
@@ -68,7 +72,9 @@ class Tuner:
             plays = [play for play in self.plays.values() if play.choices not in losers]
             plays = [*map(_without_worst_nights, plays)] if forgiving else plays
             references = [play for play in plays if self.kept_reference in (None, play.choices)]
-            targets = propose_targets(references, self.starting_promises, idle, self.tricks, self.kept_promises)
+            targets = propose_targets(
+                references, self.starting_promises, idle, self.tricks, self.kept_promises, self.lowest_promise
+            )
             if isinstance(targets, SearchObstacle):
                 return targets
             if (play := self.plays[targets.reference]).vetting != Vetting():
@@ -81,7 +87,7 @@ class Tuner:
         per_cause = play_per_cause(level, play).values()
         try:
             groups = (
-                [trial_of_play(level, variant) for variant in per_cause],
+                [trial_of_play(level, variant) for variant in scored_plays(level, play).values()],
                 [delayed_trial(level, variant, plans_ahead=self.plans_ahead) for variant in per_cause],
                 other_night_trials(level, play),
                 [trial_without_lesson(level, play)] if level.lesson.without else [],
@@ -90,7 +96,9 @@ class Tuner:
             return Vetting(is_playable=False)
         trials = [trial for group in groups for trial in group]
         # A run that lacks a move would loosen the promises until they allow the harm that the move prevents.
-        results = self._runner.measure(trial for trial in trials if trial_on_night(level, trial) == trial)
+        complete = [trial for trial in trials if trial_on_night(level, trial) == trial]
+        # Outside a drill, the lint judges each of these nights by itself.
+        results = measure_worst_cases(self._runner, complete) if level.drill else self._runner.measure(complete)
         starred, late, others, without = (tuple(results[run] for run in group if run in results) for group in groups)
         is_playable = all(trial in results for trial in trials)
         return Vetting(starred, late, others, without, is_playable)

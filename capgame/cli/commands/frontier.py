@@ -8,7 +8,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from capgame.api.levels import with_user_strategies
-from capgame.authoring.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS
+from capgame.authoring.search.exploration import DEFAULT_RUNS
+from capgame.authoring.search.frontier import DEFAULT_SEEDS
 from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand
 from capgame.cli.frontier_search import run_search
@@ -16,7 +17,7 @@ from capgame.cli.output import column_headings, print_error, print_json, print_t
 from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.cli.run_options import DASK, load_level, warn_about_unused_keys
 from capgame.errors import BadInput, Problem, SimulationError
-from capgame.game.frontier import UnattendedResult, compute_frontier
+from capgame.game.frontier import Frontier, UnattendedResult, compute_frontier
 from capgame.game.results.serialization import as_json
 from capgame.game.shell_commands import arguments_with_faults
 from capgame.i18n import tr, tr_lazy
@@ -60,7 +61,7 @@ def run_frontier(options: argparse.Namespace) -> int:
             return run_search(loaded, options)  # a file's plays can use only its offers
         return run_search(level, options, is_copy=level is not loaded)
     named = (*arguments_with_faults(loaded, ()), *load_arguments())
-    runs = RunProgress(len(level.offers))
+    runs = RunProgress(len(level.offers) * (len(level.causes) if level.drill else 1))
     with DelayedProgressBar(level.id, runs.fraction):
         frontier = compute_frontier(level, seed=options.seed or "", begun=runs.begin, level_arguments=named)
     if options.svg is not None:
@@ -68,7 +69,7 @@ def run_frontier(options: argparse.Namespace) -> int:
     if options.json:
         print_json(as_json(frontier))
     else:
-        print_table(column_headings(*COLUMNS), map(_frontier_row, frontier.offers))
+        _print_offers(level, frontier)
         if sys.stdout.isatty():  # scripts get only the table
             print(f"\n{frontier_text(level, frontier, ascii_only='utf' not in sys.stdout.encoding.lower())}")
     for crash in frontier.crashes:
@@ -110,6 +111,15 @@ def _reject_unused_search_options(options: argparse.Namespace) -> None:
                     tr("search.add-search"),
                 )
             )
+
+
+def _print_offers(level: Level, frontier: Frontier) -> None:
+    head = column_headings(*COLUMNS)
+    if level.drill:
+        rows = [(*_frontier_row(result), result.cause) for result in frontier.offers]
+        print_table([*head, tr("search.head-worst")], rows)
+    else:
+        print_table(head, map(_frontier_row, frontier.offers))
 
 
 def _frontier_row(result: UnattendedResult) -> tuple[str, ...]:

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from capgame.authoring.search.by_cause import choices_on_night
 from capgame.authoring.search.frontier import SearchResult
 from capgame.game.frontier import Frontier
+from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
 from capgame.i18n import in_level_words, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
@@ -17,6 +20,7 @@ from capgame.render.report.svg import canvas_to_svg
 from capgame.render.text import wrap
 from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.trade_off import ChartAxes
+from capgame.views.wording.designs import name_with_design
 
 CHART_WIDTH = 72
 SVG_CHART_HEIGHT = 24
@@ -37,10 +41,13 @@ def frontier_text(level: Level, frontier: Frontier, *, ascii_only: bool = False)
 @in_level_words
 def searched_frontier_svg(level: Level, result: SearchResult) -> str:
     """Draw the reported plays by name, and the frontier as a line."""
-    named = [(play.name, play.nights[0].uptime, play.nights[0].correctness) for play in result.plays]
+    seed = result.seeds[0]
+    named = []
+    for play in result.plays:
+        design = PlannedRun(level, choices_on_night(level, play.choices, seed)).design
+        named.append((name_with_design(play.name, design), play.nights[0].uptime, play.nights[0].correctness))
     line = [_to_ppm(play.result.uptime, play.result.correctness) for play in result.frontier]
     canvas = Canvas(CHART_WIDTH, SVG_CHART_HEIGHT, DARK_PALETTE, RenderMode.FULL)
-    seed = result.seeds[0]
     _draw_chart(canvas, draw_night(level, seed), tr("search.chart-subtitle", seed=seed), named, line)
     return _to_svg(canvas)
 
@@ -55,7 +62,10 @@ def _to_svg(canvas: Canvas) -> str:
 
 def _draw_unattended(level: Level, frontier: Frontier, height: int, mode: RenderMode) -> Canvas:
     canvas = Canvas(CHART_WIDTH, height, DARK_PALETTE, mode)
-    points = [(offer.offer, offer.uptime.value, offer.truth.value) for offer in frontier.offers]
+    points = []
+    for offer in frontier.offers:
+        design = PlannedRun(level, RunChoices(offer.offer, frontier.seed)).design
+        points.append((name_with_design(offer.offer, design), offer.uptime.value, offer.truth.value))
     _draw_chart(canvas, draw_night(level, frontier.seed), tr("pages.left-alone", seed=frontier.seed), points)
     return canvas
 

@@ -10,7 +10,7 @@ import asyncio
 import json
 from collections.abc import Callable, Sequence
 
-from capgame.authoring.search.frontier import DEFAULT_RUNS
+from capgame.authoring.search.exploration import DEFAULT_RUNS
 from capgame.errors import BadInput, sanitize
 from capgame.i18n import current_language, tr
 from capgame.levels.editing.found_plays import load_without_found_scripts

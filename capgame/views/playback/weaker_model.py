@@ -19,8 +19,8 @@ STALE_KINDS = (AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION, AnomalyKin
 def describe_weaker_model(run: HeadlessRun, account: Account) -> str:
     """Say what the run comes to under `model: eventual`, which takes one more run.
 
-    Return "" unless stale reads that need no fault break the promise by themselves, and that model does better.
-    A shipped level gets no advice, nor does one with several products.
+    Return "" unless stale reads that need no fault break the promise by themselves, and that model does better
+    without breaking a contract. A shipped level gets no advice, nor does one with several products.
     """
     level = run.config.level
     if level.shipped or level.products or WEAKER_MODEL not in run.service.workload.models:
@@ -29,7 +29,7 @@ def describe_weaker_model(run: HeadlessRun, account: Account) -> str:
     if sum(item.share for item in stale) <= 1 or not run.judged.is_replayable:
         return ""
     weaker = _run_under_weaker_model(run)
-    if weaker is None or weaker.truth.spent >= run.result.truth.spent:
+    if weaker is None or weaker.truth.spent >= run.result.truth.spent or "broken" in weaker.contracts.values():
         return ""
     has_listings = dict(level.workload.shares).get("list")
     counted = "search.counts-stale-listings" if has_listings else "search.counts-stale-reads"

@@ -309,8 +309,9 @@ def search_with_outcomes(monkeypatch, change):
     """Search a short level, with `change` applied to the result of each play that has a move."""
     measure = Runner.measure
 
-    def changed(runner, wanted):
-        return {play: change(night) if play.moves else night for play, night in measure(runner, wanted).items()}
+    def changed(runner, wanted, **limits):
+        outcomes = measure(runner, wanted, **limits)
+        return {play: change(night) if play.moves else night for play, night in outcomes.items()}
 
     monkeypatch.setattr(Runner, "measure", changed)
     level = load_text(LEVEL.replace("14s", "5s").replace("11s", "2s"), "seats.yaml")

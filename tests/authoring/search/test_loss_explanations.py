@@ -64,3 +64,26 @@ def test_the_advice_on_the_model_gives_the_figure_of_a_run_under_that_model():
 )
 def test_there_is_no_advice_on_the_model_unless_stale_reads_break_the_promise(old, new):
     assert advice_for(TICKETS.replace(old, new)) == ""
+
+
+BANK = f"""{CLUSTER.replace("3/s", "6/s")}
+faults: [{{at: 3s, for: 8s, cut: us | eu}}]
+strategies: {{raft: {{leader: n1}}, r1: {{is: quorum, n: 3, r: 1, w: 1}}}}
+workload: {{kind: bank, accounts: 2, opening: 100, sums: 10..20, withdraw: 30%, balance: 70%}}
+score: {{uptime: 60%, contracts: [money-conserved]}}
+lesson: {{choice: on}}
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("few_promises")
+def test_the_search_advises_no_weaker_model_for_a_strategy_that_breaks_its_contract_anyway():
+    assert "model: eventual" not in unwrapped(search(BANK).stdout)
+    assert "model: eventual" in unwrapped(search(BANK.replace("[money-conserved]", "[]")).stdout)
+
+
+@pytest.mark.slow
+def test_a_run_that_breaks_its_contract_anyway_gets_no_advice_on_the_model():
+    text = BANK.replace("opening: 100", "opening: 1000")
+    assert advice_for(text, strategy="r1") == ""
+    assert "model: eventual" in advice_for(text.replace("[money-conserved]", "[]"), strategy="r1")
