@@ -69,16 +69,11 @@ def weak_promises(promises: Promises) -> list[str]:
     return [name for name in PROMISE_NAMES if getattr(promises, name) < getattr(MEANINGFUL_MIN, name)]
 
 
-def scenario_outcomes(outcomes: Iterable[TrialOutcome]) -> list[TrialOutcome]:
-    """Replace each drill with its scenarios. Under other promises, another of them may be the worst."""
-    return [TrialOutcome(result) for outcome in outcomes for result in outcome.result.scenarios or (outcome.result,)]
-
-
 def advise_raising(promises: Promises, idle_win: TrialOutcome, reference: TrialOutcome | None = None) -> str:
     """Name a weak promise that the idle run would break if it were higher, while the reference kept it; or ""."""
     for name in weak_promises(promises):
-        reached = _lowest_share([idle_win], name)
-        highest = _lowest_share([reference], name) if reference else 1
+        reached = getattr(idle_win, name)
+        highest = getattr(reference, name) if reference else 1
         if any(reached < share <= highest for share in SHARES):
             return tr("linter.raise-promise", name=name, promise=promises.texts[name], reached=format_fraction(reached))
     return ""
@@ -86,13 +81,12 @@ def advise_raising(promises: Promises, idle_win: TrialOutcome, reference: TrialO
 
 def advise_easier(level: Level, wins: Sequence[TrialOutcome], starred: Sequence[TrialOutcome]) -> str:
     """Name the smallest change to `score` with which all these runs win, and `starred` get three stars, or ""."""
-    starred = scenario_outcomes(starred)
-    nights = [*scenario_outcomes(wins), *starred]
+    nights = [*wins, *starred]
     if not all(night.keeps_contracts for night in nights):
         return tr("linter.contract-advice")
     promises = Promises.of_level(level)
     for name in PROMISE_NAMES:
-        if (worst := _lowest_share(nights, name)) < getattr(promises, name):
+        if (worst := min(getattr(night, name) for night in nights)) < getattr(promises, name):
             promises = replace(promises, **{name: max((share for share in SHARES if share < worst), default=0)})
     keys = _changed_keys(level, promises)
     if min(map(promises.score, starred)) < level.score.stars[1]:
@@ -103,19 +97,11 @@ def advise_easier(level: Level, wins: Sequence[TrialOutcome], starred: Sequence[
 def advise_harder(level: Level, loser: TrialOutcome, wins: Sequence[TrialOutcome]) -> str:
     """Name a promise that `loser` breaks and `wins` keep, or return "" if there is none."""
     for name in PROMISE_NAMES:
-        reached = _lowest_share([loser], name)
-        highest = _lowest_share(wins, name)
         for share in SHARES:
-            if reached < share <= highest:
+            if getattr(loser, name) < share <= min(getattr(night, name) for night in wins):
                 keys = _changed_keys(level, replace(Promises.of_level(level), **{name: share}))
                 return tr("linter.passes-with", keys=", ".join(keys))
     return ""
-
-
-def _lowest_share(outcomes: Iterable[TrialOutcome], name: str) -> float:
-    """Return the lowest uptime or correctness in any of these runs, or in any scenario of a drill among them."""
-    shares: list[float] = [getattr(night, name) for night in scenario_outcomes(outcomes)]
-    return min(shares)
 
 
 def _changed_keys(level: Level, promises: Promises) -> list[str]:

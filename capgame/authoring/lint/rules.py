@@ -21,14 +21,7 @@ from capgame.analyses.reruns.trials import make_trial, trial_of_play, trial_on_n
 from capgame.authoring.lint.choice_rule import choice_trials, judge_choice
 from capgame.authoring.lint.findings import LintFinding, finding_for_run, finding_for_unwanted_win
 from capgame.authoring.lint.lesson_rule import judge_lesson, lesson_trials
-from capgame.authoring.lint.promises import (
-    THIRD_STAR_MIN,
-    Promises,
-    advise_easier,
-    advise_harder,
-    advise_raising,
-    scenario_outcomes,
-)
+from capgame.authoring.lint.promises import THIRD_STAR_MIN, Promises, advise_easier, advise_harder, advise_raising
 from capgame.authoring.lint.scenarios import level_in_scenario, trial_per_scenario, worst_case_trials
 from capgame.authoring.lint.variations import (
     OTHER_NIGHTS,
@@ -680,7 +673,7 @@ def _ceiling_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
 
 def _judge_ceilings(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     finished = (outcomes[trial] for trial in idle_trials(level) if not outcomes[trial].crash)
-    for outcome in scenario_outcomes(finished):
+    for outcome in (scenario for idle in finished for scenario in idle.scenarios):
         limits = outcome.result.uptime.ceilings
         shares = [share for share in (limits.majority, limits.one_history, limits.any_replica) if share is not None]
         if shares != sorted(shares):

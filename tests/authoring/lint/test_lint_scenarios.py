@@ -12,11 +12,13 @@ from capgame.analyses.reruns.trials import make_trial
 from capgame.authoring.lint.findings import LintFinding
 from capgame.authoring.lint.linter import lint_level
 from capgame.authoring.lint.outcome_cache import OutcomeCache
+from capgame.authoring.lint.promises import advise_easier
 from capgame.authoring.lint.report import LintReport
 from capgame.authoring.lint.rules import LINT_RULES, delayed_reference_trials
 from capgame.authoring.lint.scenarios import looks_like_own_night, trial_per_scenario
 from capgame.authoring.lint.variations import play_per_cause, reference_play, trial_without_lesson
 from capgame.game.headless import run_level
+from capgame.game.scenarios import drill_result
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -135,6 +137,13 @@ def test_slow_loss_in_another_scenario_counts_only_if_it_happens_again(second: i
     outcomes[make_trial(level)] = with_stars(3)  # the reference, which makes no move on the level's own night
     outcomes = dict.fromkeys(in_time.trials(level, outcomes), with_stars(second)) | outcomes
     assert bool([*in_time.judge(level, outcomes)]) == is_reported
+
+
+def test_advised_promises_fit_every_scenario_of_a_drill_and_not_only_the_worst() -> None:
+    failing = make_result(score=300, uptime={"value": 0.305}, truth={"value": 0.99})
+    wrong = make_result(score=450, uptime={"value": 0.9}, truth={"value": 0.755})
+    drill = TrialOutcome(drill_result([failing, wrong], ()))
+    assert "uptime: 30%, correctness: 75%" in advise_easier(changed(TWO_MOVES), [], [drill])
 
 
 @pytest.mark.slow
