@@ -30,7 +30,7 @@ from capgame.levels.catalogue import STDIN, earlier_edition_of, find_level
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
-from capgame.levels.scenarios import force_cause
+from capgame.levels.scenarios import force_cause, scenario_names
 from capgame.levels.sections.plays import Play
 from capgame.levels.timed_moves import check_move_time, parse_written_move
 from capgame.levels.validation.claims import check_claims
@@ -42,6 +42,8 @@ from capgame.values.seed import seed_from_name
 
 if TYPE_CHECKING:
     from capgame.runtime.pools.base import Pool
+
+EVERY_CAUSE = "all"  # only a sweep takes it
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,7 +134,12 @@ def _build_request(edition: Level, options: argparse.Namespace) -> RunRequest:
 
 def with_cause_option(level: Level, options: argparse.Namespace) -> Level:
     """Return the level with the cause that `--cause` names, if any. Raises BadInput."""
-    return level if options.cause is None else force_cause(level, options.cause, "--cause")
+    if options.cause is None:
+        return level
+    if options.cause == EVERY_CAUSE and EVERY_CAUSE not in scenario_names(level):
+        advice = tr("drill.all-in-drill" if level.drill else "drill.all-in-sweep")
+        raise BadInput(Problem("--cause", options.cause, tr("drill.a-cause-of", level=level.id), advice))
+    return force_cause(level, options.cause, "--cause")
 
 
 FAULT = CliArgument("--fault", tr_lazy("api.help-fault"), "FAULT", repeatable=True)

@@ -14,7 +14,9 @@ from capgame.values.units import format_clock
 
 
 def describe_decisions(run: ScoredRun) -> list[str]:
-    """Return the offer, each setting of the plan, and each move that took effect."""
+    """Return the offer, each setting of the plan, and each move that took effect, or a drill's whole runbook."""
+    if run.result.scenarios:
+        return [run.result.offer, *describe_settings(run).values(), *run.result.runbook]
     moves = (describe_timed_move(move.text, move.at_us) for move in run.result.moves_done)
     return [run.result.offer, *describe_settings(run).values(), *moves]
 

@@ -348,11 +348,11 @@ def _parse_value(text: str, kind: ValueKind) -> ClaimValue:
 def _look_up_result(result: object, path: str, op: str) -> object:
     """Return the result's value at a path. An anomaly that the result does not list has a count of 0.
 
-    With several products the top-level result shows only the worst one, which must not hide another product's anomalies
-    or broken contract. An upper bound on a count must hold for every product.
+    The top-level result shows only the worst product in the worst scenario, which must not hide another's anomalies or
+    broken contract. An upper bound on a count must hold for every one.
     """
-    value, products = _follow_path(result, path), _follow_path(result, "products")
-    others = [_follow_path(product, path) for product in products] if isinstance(products, Sequence) else []
+    value = _follow_path(result, path)
+    others = [_follow_path(part, path) for part in _list_parts(result)]
     if path.startswith("counts."):
         counts = [count for count in (value, *others) if isinstance(count, int)]
         return max(counts, default=0) if op in ("<", "<=") else value or sum(counts)
@@ -364,12 +364,19 @@ def _look_up_result(result: object, path: str, op: str) -> object:
 def _look_up_latency(result: object, path: str, region: str) -> int | None:
     """Return an answer time in microseconds, or None if no such request was answered.
 
-    With several products it is that of the slowest, which need not be the one that the top-level result shows.
+    With several products or scenarios it is that of the slowest, which the top-level result need not show.
     """
-    products = _follow_path(result, "products")
-    parts = products if isinstance(products, Sequence) and products else [result]
-    times_us = (_follow_path(part, f"{_latency_path_in(region, path)}_us") for part in parts)
+    times_us = (_follow_path(part, f"{_latency_path_in(region, path)}_us") for part in _list_parts(result))
     return max((time_us for time_us in times_us if isinstance(time_us, int)), default=None)
+
+
+def _list_parts(result: object) -> list[object]:
+    """Return the result of each product in each scenario."""
+    for key in ("scenarios", "products"):
+        parts = _follow_path(result, key)
+        if isinstance(parts, Sequence) and parts:
+            return [leaf for part in parts for leaf in _list_parts(part)]
+    return [result]
 
 
 def _follow_path(value: object, path: str) -> object:

@@ -12,7 +12,7 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
 from capgame.levels.scenarios import nights_by_scenario
-from capgame.levels.sections.causes import split_causes
+from capgame.levels.sections.causes import OR_KEYWORD, split_causes
 from capgame.levels.sections.plays import moves_for_cause, split_cause_condition
 from capgame.sim.moves import Move
 from capgame.sim.moves.parser import parse_timed_move
@@ -42,7 +42,10 @@ def parse_written_move(level: Level, line: str, thing: str = "move") -> Move:
         if not causes:
             raise BadInput(Problem(thing, name, tr("loader.no-causes"), tr("loader.causes-advice")))
         if name not in causes:
-            raise BadInput(Problem(thing, name, tr("drill.a-cause-of", level=level.id), suggest_name(name, causes)))
+            advice = suggest_name(name, causes)
+            if " " in name or "," in name:  # the closest name to `not east` is the opposite of what was meant
+                advice = tr("drill.join-with-or", example=f" {OR_KEYWORD} ".join(causes[:2]))
+            raise BadInput(Problem(thing, name, tr("drill.a-cause-of", level=level.id), advice))
     return parse_timed_move(resolve_page_instant(text, None, thing), thing)
 
 

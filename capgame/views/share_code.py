@@ -156,7 +156,7 @@ def result_facts(result: RunResult, went_back: bool | None, *, is_own: bool = Fa
 
 def design_facts(run: ScoredRun) -> tuple[tuple[str, str], ...]:
     """Return how a run was played: its strategy, its settings and its moves."""
-    done = [move.display_text for move in run.result.moves_done]
+    done = list(run.result.runbook) or [move.display_text for move in run.result.moves_done]
     more = [tr("screens.and-more", count=len(done) - MAX_MOVES_SHOWN)] if len(done) > MAX_MOVES_SHOWN else []
     return (
         (tr("shared.with"), tr("shared.offer-night", offer=run.result.offer, seed=run.result.seed)),

@@ -12,6 +12,7 @@ from capgame.analyses.reruns.steps import finish
 from capgame.errors import BadInput
 from capgame.game.runs import ScoredRun
 from capgame.game.scenarios import drill_result
+from capgame.levels.expectations import ClaimFailed, ClaimHeld, Expectation
 from capgame.views.playback.other_causes import rerun_with_each_cause
 from tests.support.command import capgame as command
 from tests.support.drills import (
@@ -214,7 +215,7 @@ def test_run_prints_a_row_for_each_scenario_and_a_command_that_repeats_it(tmp_pa
     printed = command("run", path, *moves).stdout
     document = json.loads(command("run", path, *moves, "--json").stdout)
     for scenario in document["scenarios"]:
-        (row,) = (line.split() for line in printed.splitlines() if line.startswith(scenario["cause"]))
+        (row,) = (line.split() for line in printed.splitlines() if line.startswith(scenario["cause"] + " "))
         assert (row[1], row[-1]) == (str(scenario["uptime"]["spent"]), str(scenario["score"]))
     assert command(*shlex.split(printed.splitlines()[-1])[1:]).stdout == printed
 
@@ -248,3 +249,41 @@ def test_a_play_makes_the_moves_of_a_forced_cause(tmp_path, text):
 def test_real_servers_refuse_a_whole_drill():
     with pytest.raises(BadInput, match=quote("drill.one-real-scenario").pattern):
         capgame.run(NAMED_DRILL, backend="etcd")
+
+
+def test_a_claim_about_answer_times_must_hold_in_every_scenario(tmp_path):
+    text = NAMED_DRILL.replace("{at: 2s, crash: west,", "{at: 2s, crash: west eu,")
+    drill = capgame.run(text, knobs={"place": "2-2-1", "leader": "west"})
+    medians_us = {scenario.cause: scenario.latency.regions["east"].median_us for scenario in drill.scenarios}
+    slowest_us = max(medians_us.values())
+    assert medians_us[drill.cause] < slowest_us
+    arguments = "run", level_file(tmp_path, text), "--knob", "place=2-2-1", "--knob", "leader=west", "--expect"
+    assert command(*arguments, f"latency.regions.east.median <= {slowest_us}us").returncode == 0
+    assert command(*arguments, f"latency.regions.east.median < {slowest_us}us").returncode == 1
+
+
+@pytest.mark.parametrize(
+    "claim", ["counts.lost-write is 0", "counts.lost-write < 2", "contracts.no-lost-writes is kept"]
+)
+def test_the_worst_scenario_does_not_hide_the_wrong_answers_of_another(claim):
+    worst = {"counts": {}, "contracts": {"no-lost-writes": "kept"}}
+    other = {"counts": {"lost-write": 2}, "contracts": {"no-lost-writes": "broken"}}
+    assert isinstance(Expectation.parse(claim).judge({**worst, "scenarios": [worst, other]}), ClaimFailed)
+    assert isinstance(Expectation.parse(claim).judge({**worst, "scenarios": [worst, worst]}), ClaimHeld)
+
+
+def test_run_lists_a_move_that_was_refused_outside_the_worst_scenario(tmp_path):
+    printed = command("run", level_file(tmp_path, NAMED_DRILL), "--move", "3s route eu n4 if calm").stdout
+    assert quote("console.too-soon") in printed
+    assert any(line.startswith("calm: ") for line in printed.splitlines())
+
+
+@pytest.mark.parametrize(
+    ("arguments", "advice"),
+    [
+        (("--cause", "all"), quote("drill.all-in-drill")),
+        (("--move", "4s restart n1 if not calm"), quote("drill.join-with-or", example="calm or east-down")),
+    ],
+)
+def test_a_likely_mistake_gets_its_own_advice(tmp_path, arguments, advice):
+    assert advice in command("run", level_file(tmp_path, NAMED_DRILL), *arguments).stderr

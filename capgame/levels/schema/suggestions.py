@@ -37,6 +37,7 @@ _OTHER_WORDS = {
     "kind": "type",
     "duration": "length time time-limit",
     "deadline": "timeout",
+    "causes": "scenarios cases",
     "faults": "nemesis failures events chaos partitions outages incidents crashes",
     "at": "time start when",
     "for": "duration length lasts lasting",

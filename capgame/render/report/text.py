@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from capgame.checkers.budget import CheckBudget
@@ -14,7 +14,7 @@ from capgame.game.results.schema import RunResult
 from capgame.game.runs import ScoredRun
 from capgame.game.scoring.judge import LASTING_KINDS, Judge
 from capgame.game.shell_commands import command_for_run
-from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
+from capgame.i18n import in_level_words, join_sentences, punctuate, tr, tr_prose
 from capgame.render.report.answer_times import answer_times
 from capgame.render.report.design import describe_cluster
 from capgame.render.report.faults import list_faults
@@ -102,12 +102,19 @@ def _note_lines(run: ScoredRun, summary: DebriefSummary, fewest: str) -> list[st
 
 
 def _move_lines(result: RunResult) -> list[str]:
-    """List the moves. Those that were refused come with their reasons, and are never cut off."""
-    lines = _wrap_moves([move.line for move in result.moves if not move.refused])
-    refused = [tr("pages.move-refused", text=move.display_text, why=move.why) for move in result.moves if move.refused]
-    for text in dict.fromkeys(refused):
+    """List the moves, or a drill's runbook. Those that were refused come with their reasons, and are never cut off."""
+    lines = _wrap_moves(result.runbook or [move.line for move in result.moves if not move.refused])
+    for text in dict.fromkeys(_describe_refusals(result)):
         lines += wrap_text(text)
     return lines
+
+
+def _describe_refusals(result: RunResult) -> Iterator[str]:
+    for night in result.scenarios or (result,):
+        for move in night.moves:
+            if move.refused:
+                refusal = tr("pages.move-refused", text=move.display_text, why=move.why)
+                yield punctuate("{}: {}", night.cause, refusal) if result.scenarios else refusal
 
 
 def _wrap_moves(moves: Sequence[str]) -> list[str]:
