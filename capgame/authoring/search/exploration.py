@@ -11,7 +11,7 @@ from capgame.analyses.space import Candidate, PlaySpace
 from capgame.authoring.search.designs import design_counts, design_runs
 from capgame.authoring.search.explorer import Explorer
 from capgame.authoring.search.scenario_explorer import ScenarioExplorer
-from capgame.authoring.search.worst_case import open_scenarios
+from capgame.authoring.search.worst_case import open_scenarios, play_rank
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 
@@ -48,7 +48,9 @@ def explore(
     if open_scenarios(level, seed):
         search = ScenarioExplorer(space, runner, seed, budget, on_best)
         search.explore()
-        plays = {replace(play, seed=""): outcome for play, outcome in search.plays.items()}
+        # Of plays with the same score, the first is reported, so the other scenarios decide here.
+        ranked = sorted(search.plays, key=lambda play: play_rank(search.plays[play]), reverse=True)
+        plays = {replace(play, seed=""): search.plays[play] for play in ranked}
         return Exploration(plays, search.exhausted, _count_designs(space, search.tried))
     explorer: Explorer = Explorer(
         space, runner, seed, lambda play: on_best(space.choices(play, seed), explorer.measured[play])
