@@ -14,6 +14,7 @@ from capgame.levels.yaml.layout import read_layout
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
 SHARES = (*(percent / 100 for percent in range(1, 100)), 0.995, 0.999)  # the promises that are ever proposed
+LOWEST_PROMISE = 0.4  # that is ever advised; a region that is cut off may have just over half the customers
 PROMISE_NAMES = ("uptime", "correctness")
 STAR_STEP = 10  # thresholds are rounded down to a multiple of this
 LOWEST_THRESHOLD = MAX_LOSING_SCORE + 1
@@ -87,11 +88,13 @@ def advise_easier(level: Level, wins: Sequence[TrialOutcome], starred: Sequence[
     promises = Promises.of_level(level)
     for name in PROMISE_NAMES:
         if (worst := min(getattr(night, name) for night in nights)) < getattr(promises, name):
-            promises = replace(promises, **{name: max((share for share in SHARES if share < worst), default=0)})
+            if worst <= LOWEST_PROMISE:
+                return ""
+            promises = replace(promises, **{name: max(share for share in SHARES if share < worst)})
     keys = _changed_keys(level, promises)
     if min(map(promises.score, starred)) < level.score.stars[1]:
         keys.append(f"stars: {list(promises.star_thresholds(starred))}")
-    return tr("linter.passes-with", keys=", ".join(keys)) if keys and promises.uptime and promises.correctness else ""
+    return tr("linter.passes-with", keys=", ".join(keys)) if keys else ""
 
 
 def advise_harder(level: Level, loser: TrialOutcome, wins: Sequence[TrialOutcome]) -> str:

@@ -19,7 +19,7 @@ from capgame.authoring.lint.outcome_cache import OutcomeCache
 from capgame.authoring.lint.promises import THIRD_STAR_MIN, Promises, weak_promises
 from capgame.authoring.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play, uses_lesson
 from capgame.authoring.search.by_cause import choices_on_night, keys_by_cause, written_choices
-from capgame.authoring.search.exploration import default_runs, explore
+from capgame.authoring.search.exploration import Exploration, default_runs, explore
 from capgame.authoring.search.explorer import unbeaten
 from capgame.authoring.search.ownership import TargetOwners, without_found_promises
 from capgame.authoring.search.pruning import Pruner
@@ -175,10 +175,9 @@ def search_frontier(
     try:
         explored = explore(level, runner, seed, budget, lambda play, result: on_best(SearchedPlay.of(play, result)))
         search_runs = runner.runs
-        measured = explored.plays
-        proposer = _Proposer(level, runner, seeds, measured, partial(_lint_with, level, pool, saved.lint))
+        proposer = _Proposer(level, runner, seeds, explored, partial(_lint_with, level, pool, saved.lint))
         proposal = proposer.for_writing() if writes else proposer.for_pasting()
-        shortcut = find_shortcut(level, runner, seed, measured, int(SHORTCUT_SHARE * budget))
+        shortcut = find_shortcut(level, runner, seed, explored.plays, int(SHORTCUT_SHARE * budget))
     finally:
         saved.search.store(level, runner.completed)
     return SearchResult(
@@ -276,13 +275,16 @@ class _Proposer:
         level: Level,
         runner: Runner,
         seeds: Sequence[str],
-        measured: TrialOutcomes,
+        explored: Exploration,
         lint: Callable[[str], list[LintFinding]],
     ) -> None:
         self._level = level
         self._runner = runner
         self._lint = lint
-        self._is_varied = runner.runs > len(level.offers) * (len(open_scenarios(level, seeds[0])) or 1)
+        idle_runs = len(level.offers) * (len(open_scenarios(level, seeds[0])) or 1)
+        has_untried_plays = not explored.exhausted and bool(level.moves.allow or level.plan_knobs)
+        self._is_varied = runner.runs > idle_runs or has_untried_plays
+        measured = explored.plays
         self._tried = measured
         self._frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
         self._pruned: dict[RunChoices, RunChoices] = {}

@@ -6,14 +6,21 @@ from dataclasses import replace
 from itertools import product
 
 from capgame.authoring.lint.placement_notes import only_region, spreading_advice
-from capgame.authoring.lint.promises import PROMISE_NAMES, SHARES, THIRD_STAR_MIN, Promises, weak_promises
+from capgame.authoring.lint.promises import (
+    LOWEST_PROMISE,
+    PROMISE_NAMES,
+    SHARES,
+    THIRD_STAR_MIN,
+    Promises,
+    weak_promises,
+)
 from capgame.authoring.search.by_cause import describe_by_cause, keys_by_cause
 from capgame.authoring.search.designs import design_counts
 from capgame.authoring.search.edits import edit_of_targets
 from capgame.authoring.search.frontier import FoundPlay, SearchedPlay, SearchResult
 from capgame.authoring.search.ownership import TargetOwners
 from capgame.authoring.search.standings import best_standings, has_sure_win, lacks_useful_move, objects_to_idling
-from capgame.authoring.search.targets import LOWEST_PROMISE, SearchObstacle
+from capgame.authoring.search.targets import SearchObstacle
 from capgame.errors import with_advice
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.editing.found_targets import STARS, written_target_keys

@@ -18,7 +18,6 @@ from capgame.authoring.lint.rules import GOOD_NIGHTS_MIN
 from capgame.authoring.lint.variations import OTHER_NIGHTS
 from capgame.game.headless import RunChoices
 
-LOWEST_PROMISE = 0.4  # of those that a search proposes; a region that is cut off may have just over half the customers
 THIRD_STAR_WANTED = 700  # leaves a hundred points each for wins with one star and with two
 ENOUGH_MARGIN = 0.25  # of a budget; more room for luck is no reason to move further from the author's promises
 

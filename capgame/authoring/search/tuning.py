@@ -9,7 +9,7 @@ from typing import Any
 from capgame.analyses.reruns.outcome import TrialOutcome
 from capgame.analyses.reruns.runner import Runner
 from capgame.analyses.reruns.trials import trial_of_play, trial_on_night
-from capgame.authoring.lint.promises import Promises
+from capgame.authoring.lint.promises import LOWEST_PROMISE, Promises
 from capgame.authoring.lint.rules import GOOD_NIGHTS_MIN
 from capgame.authoring.lint.variations import (
     OTHER_NIGHTS,
@@ -21,7 +21,6 @@ from capgame.authoring.lint.variations import (
 )
 from capgame.authoring.search.by_cause import as_play, choices_on_night
 from capgame.authoring.search.targets import (
-    LOWEST_PROMISE,
     ConfirmedPlay,
     SearchObstacle,
     Targets,

@@ -173,7 +173,9 @@ def test_each_scenarios_run_counts_against_the_budget():
 
 @pytest.mark.slow
 def test_a_search_that_is_too_short_to_win_says_what_it_left_out_and_how_to_try_more():
-    output = unwrapped(search(PLACED + ANY_REGION + DRILL, runs=3).stdout)
+    text = PLACED + ANY_REGION + DRILL
+    assert json.loads(search(text, "--json", runs=3).stdout)["obstacle"] == "promise-unmet"
+    output = unwrapped(search(text, runs=3).stdout)
     assert "Tried 1 of 10 designs." in output
     assert re.search(r"capgame frontier mine.yaml --search --runs \d+", output)
 
