@@ -130,7 +130,7 @@ def test_replay_repeats_the_document_of_the_run(folder):
 
 
 def test_frontier_reports_each_offer_left_alone(folder):
-    keys = "offer", "strategy", "outcome", "score", "stars", "uptime", "truth"
+    keys = "offer", "strategy", "outcome", "score", "stars", "uptime", "truth", "cause"
     offers = [{key: saved_document(folder, name)[key] for key in keys} for name in ("cy", "bo")]
     assert document("frontier", "seats.yaml") == {"level": "seats", "seed": "OWL", "offers": offers, "crashes": []}
     assert [[*row[:3], *map(percent, row[3:])] for row in table("frontier", "seats.yaml")[1:]] == [

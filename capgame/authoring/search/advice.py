@@ -20,6 +20,7 @@ from capgame.authoring.search.other_lessons import (
 )
 from capgame.authoring.search.remedies import find_remedies
 from capgame.authoring.search.saved_runs import SavedRuns
+from capgame.authoring.search.standings import is_worth_more_runs
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.runtime.pools.base import Pool
@@ -47,7 +48,7 @@ def advise(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> 
     if len(edits) > 1:
         steps.append(tr("search.alternatives"))
     others = [] if has_first_edit else _advise_other_lessons(level, result, pool, saved)
-    if not edits and not others and remedies is not None:
+    if not edits and not others and remedies is not None and not is_worth_more_runs(level, result):
         steps.append(tr("search.no-remedy"))
     steps += [*edits, *others]
     steps.append(describe_single_region(level, result))

@@ -140,10 +140,15 @@ def test_slow_loss_in_another_scenario_counts_only_if_it_happens_again(second: i
 
 
 def test_advised_promises_fit_every_scenario_of_a_drill_and_not_only_the_worst() -> None:
-    failing = make_result(score=300, uptime={"value": 0.305}, truth={"value": 0.99})
+    failing = make_result(score=300, uptime={"value": 0.405}, truth={"value": 0.99})
     wrong = make_result(score=450, uptime={"value": 0.9}, truth={"value": 0.755})
     drill = TrialOutcome(drill_result([failing, wrong], ()))
-    assert "uptime: 30%, correctness: 75%" in advise_easier(changed(TWO_MOVES), [], [drill])
+    assert "uptime: 40%, correctness: 75%" in advise_easier(changed(TWO_MOVES), [], [drill])
+
+
+def test_no_promise_below_40_percent_is_advised() -> None:
+    failing = TrialOutcome(make_result(score=300, uptime={"value": 0.4}))
+    assert advise_easier(changed(TWO_MOVES), [], [failing]) == ""
 
 
 @pytest.mark.slow

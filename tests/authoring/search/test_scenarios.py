@@ -177,6 +177,7 @@ def test_a_search_that_is_too_short_to_win_says_what_it_left_out_and_how_to_try_
     assert json.loads(search(text, "--json", runs=3).stdout)["obstacle"] == "promise-unmet"
     output = unwrapped(search(text, runs=3).stdout)
     assert "Tried 1 of 10 designs." in output
+    assert "Try other faults" not in output
     assert re.search(r"capgame frontier mine.yaml --search --runs \d+", output)
 
 
