@@ -2,10 +2,13 @@
 
 import pytest
 
+from capgame.game.headless import run_level
+from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.levels.scenarios import force_cause
 from capgame.playground.opening import playground_text
 from capgame.records.progress import Progress
+from capgame.render.pages.editor import unattended_run_view
 from capgame.tui.progress.nights import NightPicker
 from tests.support.drills import NAMED_CAUSES, NAMED_DRILL, SHORTHAND_DRILL, level_of
 from tests.support.players import playing
@@ -35,3 +38,8 @@ def test_every_attempt_at_a_drill_has_its_own_seed(tmp_path):
 def test_a_drill_opens_in_the_playground_as_an_ordinary_level(text):
     opened = load_text(playground_text(text + "plays: [{name: a, expect: [outcome is lost]}]\n"))
     assert (opened.drill, opened.causes, opened.plays) == (False, (), ())
+
+
+def test_the_editors_preview_says_that_it_plays_one_scenario():
+    result = run_level(level_of(NAMED_DRILL)).result
+    assert unattended_run_view(result).summary.startswith(tr("drill.forced", cause="calm"))

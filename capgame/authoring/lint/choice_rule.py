@@ -15,7 +15,7 @@ from capgame.analyses.reruns.outcome import TrialOutcomes
 from capgame.analyses.reruns.trials import make_trial
 from capgame.analyses.space import useful_first_moves
 from capgame.authoring.lint.findings import LintFinding, finding_for_run
-from capgame.authoring.lint.scenarios import wins_worst_case, worst_case_trials, written_choices
+from capgame.authoring.lint.scenarios import choices_for_any_scenario, wins_worst_case, worst_case_trials
 from capgame.authoring.lint.variations import page_instants, reference_play
 from capgame.errors import BadInput
 from capgame.game.config import configure_run, find_offer
@@ -73,7 +73,9 @@ def judge_choice(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFinding]
         if offer.name not in plays:
             happened = tr("lint.choice-no-best", offer=offer.name)
             yield LintFinding("choice", level.path, offer.name, happened, advice=tr("lint.choice-no-best-advice"))
-    losers = [play for play in plays.values() if not wins_worst_case(level, written_choices(level, play), outcomes)]
+    losers = [
+        play for play in plays.values() if not wins_worst_case(level, choices_for_any_scenario(level, play), outcomes)
+    ]
     for play in losers:
         yield from _judge_losing_play(level, play, outcomes)
     if losers:
@@ -90,7 +92,7 @@ def judge_choice(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFinding]
 
 def _judge_losing_play(level: Level, play: Play, outcomes: TrialOutcomes) -> Iterator[LintFinding]:
     """Report the first simple play that wins with the offer of a best play that loses."""
-    best = written_choices(level, play)
+    best = choices_for_any_scenario(level, play)
     winners = (choices for choices in simple_plays(level, best.offer) if wins_worst_case(level, choices, outcomes))
     if (winner := next(winners, None)) is None:
         return
@@ -116,7 +118,7 @@ def _placed_trials(level: Level, offer: str) -> list[RunChoices]:
 
 
 def _best_choices(level: Level) -> list[RunChoices]:
-    return [written_choices(level, play) for play in best_plays(level).values()]
+    return [choices_for_any_scenario(level, play) for play in best_plays(level).values()]
 
 
 def _shared_scripts(level: Level) -> Iterator[list[RunChoices]]:

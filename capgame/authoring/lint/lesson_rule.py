@@ -11,7 +11,7 @@ from dataclasses import replace
 from capgame.analyses.reruns.outcome import TrialOutcomes
 from capgame.analyses.reruns.trials import make_trial, trial_of_play
 from capgame.authoring.lint.findings import LintFinding, finding_for_unwanted_win
-from capgame.authoring.lint.scenarios import looks_like_own_night, written_choices
+from capgame.authoring.lint.scenarios import choices_for_any_scenario, looks_like_own_night
 from capgame.authoring.lint.variations import (
     PLAN_LESSON,
     move_verbs,
@@ -44,7 +44,7 @@ def judge_lesson(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFinding]
     trials = _trials_by_scenario(level, play)
     won = {name: trial for name, trial in trials.items() if outcomes[trial].won}
     if not trials:
-        advice = _other_lesson_advice(level, written_choices(level, play))
+        advice = _other_lesson_advice(level, choices_for_any_scenario(level, play))
         yield LintFinding("lesson", play.where, tried, tr("linter.same-play"), advice=advice)
     elif won:
         finding = finding_for_unwanted_win(level, "lesson", tried, outcomes[next(iter(won.values()))], play.where)
@@ -80,7 +80,7 @@ def _with_partial_wins(
 def _no_lesson_advice(level: Level) -> str:
     """Suggest what the reference play does, since a lesson about anything else would fail this rule."""
     play = reference_play(level)
-    choices = written_choices(level, play) if play else make_trial(level)
+    choices = choices_for_any_scenario(level, play) if play else make_trial(level)
     if choices.knobs and not choices.moves:
         return tr("linter.no-plan-lesson-advice")
     if not choices.moves and (play or not level.moves.allow) and len(level.offers) > 1:

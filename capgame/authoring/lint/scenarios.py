@@ -16,7 +16,7 @@ from capgame.levels.scenarios import force_cause, is_cause_forced
 from capgame.levels.sections.plays import Play
 
 
-def written_choices(level: Level, play: Play) -> RunChoices:
+def choices_for_any_scenario(level: Level, play: Play) -> RunChoices:
     """Return a play's choices for any scenario: its moves keep their pages and conditions."""
     return replace(trial_of_play(level, play), moves=play.written or play.moves, cause="")
 

@@ -11,7 +11,7 @@ from itertools import islice
 
 from capgame.analyses.reruns.trials import make_trial, trial_of_play, trial_on_night
 from capgame.analyses.space import useful_first_moves
-from capgame.authoring.lint.scenarios import level_in_scenario, trial_per_scenario, written_choices
+from capgame.authoring.lint.scenarios import choices_for_any_scenario, level_in_scenario, trial_per_scenario
 from capgame.game.headless import RunChoices
 from capgame.levels.forecast import forecast_at, is_foretold
 from capgame.levels.layouts import night_before_placement
@@ -129,7 +129,7 @@ def _seeds_cycling_causes(level: Level) -> Iterable[str]:
 def play_per_cause(level: Level, play: Play) -> dict[str, Play]:
     """Return the play in each scenario, by name, with clock times. Without scenarios, the only key is ""."""
     plays = {}
-    for name, trial in trial_per_scenario(level, written_choices(level, play)).items():
+    for name, trial in trial_per_scenario(level, choices_for_any_scenario(level, play)).items():
         variant = resolve_play(level_in_scenario(level, name), play, trial.seed)  # its design may depend on the cause
         plays[name] = replace(variant, moves=trial.moves, scenario=trial.cause)
     return plays

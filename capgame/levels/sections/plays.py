@@ -228,7 +228,7 @@ class Play:
         ValueType(read_knobs_by_cause, knobs_by_cause_schema),
         FileKey("knobs-by-cause", tr_lazy("forecast.knobs-by-cause-key"), takes="`{rush: {r: 1}}`"),
     ] = ()
-    scenario: str = field(default="", metadata=UNSTORED)  # `cause` in a drill, where it doesn't select a seed
+    scenario: str = field(default="", metadata=UNSTORED)  # forced on its seed, as `cause` is in a drill
 
 
 def split_cause_condition(move: str) -> tuple[str, str]:

@@ -269,4 +269,7 @@ class EditorPanelView:
 
 
 def unattended_run_view(result: RunResult) -> UnattendedRunView:
-    return UnattendedRunView(result.offer, describe_ending(result), result.won, availability_segments(result))
+    summary = describe_ending(result)
+    if result.cause_forced:  # the preview plays one scenario of a drill
+        summary = punctuate("{}: {}", tr("drill.forced", cause=result.cause), summary)
+    return UnattendedRunView(result.offer, summary, result.won, availability_segments(result))
