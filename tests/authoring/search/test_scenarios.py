@@ -91,7 +91,7 @@ def test_the_search_finds_the_best_design_of_a_small_drill_with_fewer_runs_than_
 
 @pytest.mark.soak
 def test_the_search_finds_each_offers_best_design_with_a_third_of_the_runs():
-    level = load_file(Path(__file__).parent / "game-day.yaml")
+    level = load_file(Path(__file__).parents[2] / "drills" / "game-day.yaml")
     expected, all_runs = best_by_trying_all(level)
     found, runs = best_by_searching(level)
     assert (found, all_runs) == (expected, 2184)
