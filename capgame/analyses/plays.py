@@ -10,11 +10,11 @@ from dataclasses import dataclass, field, replace
 
 from capgame.analyses.cap_labels import offer_label, run_label
 from capgame.analyses.correctness import CorrectnessUsage, result_correctness
-from capgame.analyses.reruns.outcome import TrialOutcome, summarize
+from capgame.analyses.reruns.outcome import TrialOutcome
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.placement import Design
-from capgame.game.results.schema import ProductResult, RunResult
+from capgame.game.results.schema import ProductResult, RunResult, strip_details
 from capgame.game.runs import ScoredRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.levels.level import Level
@@ -87,7 +87,7 @@ def play_point(run: ScoredRun, product: str) -> PlayPoint:
     config = next(part for part in choices.config(run.loaded_level).parts if part.product == product)
     losers = (entry.name for entry in result.products if entry.outcome is RunOutcome.LOST)
     return PlayPoint(
-        replace(summarize(result), digest="", events=0, virtual_s=0),  # these depend on whether it was traced
+        replace(strip_details(result), digest="", events=0, virtual_s=0),  # these depend on whether it was traced
         choices=choices,
         name=judged.offer,
         labels=tuple(dict.fromkeys((offer_label(config), run_label(config, result)))),

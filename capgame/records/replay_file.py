@@ -124,6 +124,11 @@ class Replay:
     cause: str = ""  # if it was forced
 
     @property
+    def night_arguments(self) -> list[str]:
+        """The options with which a command plays the same night."""
+        return ["--seed", self.seed, *(["--cause", self.cause] if self.cause else [])]
+
+    @property
     def choices(self) -> RunChoices:
         return RunChoices(self.offer, self.seed, tuple(self.knobs.items()), self.moves, cause=self.cause)
 

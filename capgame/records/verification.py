@@ -260,7 +260,7 @@ def _next_step(replay: Replay, today: RunResult | None) -> tuple[str, str]:
         return shell.join(["capgame", *words, *load_arguments()])
 
     if replay.source is None:
-        command = command_of("play", replay.level, "--seed", replay.seed)
+        command = command_of("play", replay.level, *replay.night_arguments)
         return command, tr("records.night-again", command=command)
     if today:
         command = command_of("replay", "--look", _name_for_command(replay, today))
@@ -270,7 +270,7 @@ def _next_step(replay: Replay, today: RunResult | None) -> tuple[str, str]:
         puzzle = attack_defence.split_short_form(replay.source)[0]
         advice = tr("records.puzzle-again", command=command_of("play", puzzle))
     # Scripts get the released command. It needs the level's file, which a person who got the recording may not have.
-    return command_of("play", f"{replay.level}.yaml", "--seed", replay.seed), advice
+    return command_of("play", f"{replay.level}.yaml", *replay.night_arguments), advice
 
 
 def _name_for_command(replay: Replay, today: RunResult) -> str:

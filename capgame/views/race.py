@@ -139,6 +139,9 @@ class Opponent(NamedTuple):
         return tr("console.came-with", endings=ending, stars=stars, score=result.score, offer=offer)
 
     def played_same_night(self, level: Level, night: str) -> bool:
+        """A shift is one scenario, so it can't be compared with a whole drill."""
+        if self.result.scenarios:
+            return False
         return level.hash == self.run.level.hash and canonical_seed(night) == canonical_seed(self.result.seed)
 
     def race(self, *, alike: bool) -> Race:

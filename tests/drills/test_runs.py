@@ -10,10 +10,12 @@ import pytest
 import capgame
 from capgame.analyses.reruns.steps import finish
 from capgame.errors import BadInput
+from capgame.game.headless import run_level
 from capgame.game.runs import ScoredRun
 from capgame.game.scenarios import drill_result
 from capgame.levels.expectations import ClaimFailed, ClaimHeld, Expectation
 from capgame.views.playback.other_causes import rerun_with_each_cause
+from capgame.views.playback.weaker_model import _run_under_weaker_model
 from tests.support.command import capgame as command
 from tests.support.drills import (
     ANY_REGION,
@@ -287,3 +289,37 @@ def test_run_lists_a_move_that_was_refused_outside_the_worst_scenario(tmp_path):
 )
 def test_a_likely_mistake_gets_its_own_advice(tmp_path, arguments, advice):
     assert advice in command("run", level_file(tmp_path, NAMED_DRILL), *arguments).stderr
+
+
+def test_the_details_list_tonight_once_although_two_faults_have_alternatives():
+    text = ANY_REGION + "  - {at: 5s, pause: west or eu}\n"
+    outcomes = finish(rerun_with_each_cause(ScoredRun(level_of(text), capgame.run(text))))
+    assert [outcome.tonight for outcome in outcomes] == [True, False, False, False]
+    assert len({outcome.cause for outcome in outcomes}) == 4
+
+
+TWO_PRODUCTS = """\
+capgame: 1
+id: three-regions
+drill: on
+cluster: {regions: {east: {nodes: n1 n2, clients: 8/s}, west: {nodes: n3, clients: 4/s}}}
+products:
+  cart: {share: 70%, workload: {kind: register}, strategies: {raft: {}}, score: {uptime: 50%}}
+  bank: {share: 30%, workload: {kind: register}, strategies: {majority: {}}, score: {uptime: 90%}}
+duration: 8s
+faults: [{at: 2s, crash: east or west}]
+"""
+
+
+def test_a_sweep_counts_the_failures_of_all_products_and_a_row_names_its_product(tmp_path):
+    path = level_file(tmp_path, TWO_PRODUCTS)
+    cart, bank = capgame.run(path, cause="east").products
+    failed = [product.uptime.offered - product.uptime.in_time for product in (cart, bank)]
+    assert min(failed) > 0
+    assert json.loads(command("sweep", path, "--json", "--jobs", "1").stdout)["runs"][0]["failed"] == sum(failed)
+    assert "\neast (bank) " in command("run", path).stdout
+
+
+def test_the_weaker_model_is_tried_under_the_forced_cause():
+    run = run_level(level_of(NAMED_CAUSES), cause="east-down")
+    assert _run_under_weaker_model(run).cause == "east-down"

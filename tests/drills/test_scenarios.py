@@ -109,6 +109,7 @@ def with_play(keys):
         (CLUSTER + DRILL, "drill", quote("drill.needs-scenarios")),
         (with_causes(13), "causes", quote("loader.some-causes", causes_max=12)),
         (with_alternatives(13), "faults[0].crash", quote("drill.too-many", count=13, most=12)),
+        (NAMED_DRILL.replace("calm:", "a#b:"), "causes.a#b", quote("drill.a-scenario-name")),
         (MIXED + DRILL, "faults[2].pause", quote("drill.more-alternatives")),
         (TWO_FAULTS + DRILL, "faults[1].pause", quote("drill.more-alternatives")),
         (NAMED_DRILL.replace("route]}", "route], from: start}"), "moves.from", quote("drill.moves-from-page")),

@@ -2,14 +2,18 @@
 
 import pytest
 
-from capgame.game.headless import run_level
+from capgame.game.headless import RunChoices, run_level
+from capgame.game.past import RewindableRun
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.levels.scenarios import force_cause
 from capgame.playground.opening import playground_text
 from capgame.records.progress import Progress
 from capgame.render.pages.editor import unattended_run_view
+from capgame.tui.app.interrupted_shifts import find_kept_shift, keep_shift
 from capgame.tui.progress.nights import NightPicker
+from capgame.views.race import Opponent
 from tests.support.drills import NAMED_CAUSES, NAMED_DRILL, SHORTHAND_DRILL, level_of
 from tests.support.players import playing
 from tests.support.quotes import quote
@@ -43,3 +47,19 @@ def test_a_drill_opens_in_the_playground_as_an_ordinary_level(text):
 def test_the_editors_preview_says_that_it_plays_one_scenario():
     result = run_level(level_of(NAMED_DRILL)).result
     assert unattended_run_view(result).summary.startswith(tr("drill.forced", cause="calm"))
+
+
+@pytest.mark.slow
+def test_a_shift_races_a_forced_scenario_but_never_a_whole_drill():
+    level = level_of(NAMED_DRILL)
+    for cause, races in (("", False), ("calm", True)):
+        rival = Opponent(ScoredRun.of(PlannedRun(level, RunChoices(cause=cause)).play()))
+        assert rival.played_same_night(rival.run.loaded_level, level.seed) == races
+
+
+@pytest.mark.parametrize(("cause", "is_kept"), [("west-down", False), ("calm", True)])
+def test_an_interrupted_shift_is_kept_only_under_the_cause_of_its_seed(tmp_path, cause, is_kept):
+    level = level_of(NAMED_CAUSES)
+    progress = Progress(tmp_path)
+    keep_shift(progress, RewindableRun.of(PlannedRun(level, RunChoices(cause=cause))))
+    assert (find_kept_shift(progress, level) is not None) == is_kept

@@ -17,13 +17,14 @@ from functools import partial
 from typing import Any
 
 from capgame.analyses.reruns.forking import can_fork, run_in_fork
-from capgame.analyses.reruns.outcome import LOST_EARLY, OutcomeDict, TrialOutcome, summarize
+from capgame.analyses.reruns.outcome import LOST_EARLY, OutcomeDict, TrialOutcome
 from capgame.game.config import RunConfig
 from capgame.game.crashes import describe_crash
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.builder import build_result
+from capgame.game.results.schema import strip_details
 from capgame.game.runs import PlannedRun
 from capgame.game.session import Session
 from capgame.levels.level import Level
@@ -144,7 +145,7 @@ def _judge_trial(session: Session, run: ActiveTrial) -> TrialOutcome:
     operator.records = sorted([*shared, *run.refused], key=lambda record: record.at)
     result = build_result(session)
     operator.records = shared  # the next trial did not make this one's refused moves
-    return TrialOutcome(summarize(result), tuple(run.claims.failed(result)))
+    return TrialOutcome(strip_details(result), tuple(run.claims.failed(result)))
 
 
 def _branch_on_moves(session: Session, active: list[ActiveTrial], outcomes: OutcomeDict) -> list[ActiveTrial]:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import cached_property
 
 from capgame.game.crashes import RunCrash
 from capgame.game.headless import RunChoices
-from capgame.game.results.schema import ProductResult, RunResult, SloResult, strip_details
+from capgame.game.results.schema import ProductResult, RunResult, SloResult
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.levels.expectations import ClaimFailed
 from capgame.values.pareto import pareto_frontier
@@ -112,12 +112,6 @@ class TrialOutcome:
 LOST_EARLY = TrialOutcome(None)  # for a run that was stopped as soon as it could not win
 type TrialOutcomes = Mapping[RunChoices, TrialOutcome]
 type OutcomeDict = dict[RunChoices, TrialOutcome]
-
-
-def summarize(result: RunResult) -> RunResult:
-    """Return the result without its long lists, but with the totals of each product."""
-    products = tuple(replace(product, anomalies=(), refusals=(), timeline=()) for product in result.products)
-    return replace(strip_details(result), products=products)
 
 
 def uncapped_score(uptime_spent: float, correctness_spent: float) -> float:

@@ -122,7 +122,8 @@ def _print_run(recording: Recording, run: ScoredRun, options: argparse.Namespace
     else:
         long_code = code if hides_answers else clean_code(recording.code)
         holds_level = not run.level.shipped and bool(long_code) and long_code in source
-        print_invitation(recording, str(run.result.score), source, is_long=holds_level)
+        target = _with_forced_cause(str(run.result.score), run.result)
+        print_invitation(recording, target, source, is_long=holds_level)
     print(tr("cli.digest", digest=run.result.digest))
     if code:
         print(tr("cli.as-code", code=code))
@@ -178,10 +179,13 @@ def _assisted_json(replay: Replay) -> dict[str, Any]:
     return {ASSISTED_KEY: True} if replay.went_back else {}
 
 
+def _with_forced_cause(outcome: str, result: RunResult) -> str:
+    return join_names([outcome, tr("drill.forced", cause=result.cause)], "") if result.cause_forced else outcome
+
+
 def _verified_line(result: RunResult, replay: Replay) -> str:
     outcome = tr("cli.outcome", outcome=tr(f"records.ended-{result.outcome}"), score=result.score)
-    if result.cause_forced:
-        outcome = join_names([outcome, tr("drill.forced", cause=result.cause)], "")
+    outcome = _with_forced_cause(outcome, result)
     if replay.went_back:
         outcome = join_names([outcome, tr("records.assisted")], "")
     return tr("cli.verified", id=result.level.id, offer=result.offer, seed=result.seed, how=outcome)

@@ -46,7 +46,7 @@ def run_try(options: argparse.Namespace) -> int:
         return _try_week(recording, options)
     if not has_terminal():
         replay = recording.replay
-        alternative = shell.join(["run", replay.level, "--seed", replay.seed])
+        alternative = shell.join(["run", replay.level, *replay.night_arguments])
         if replay.source is not None:
             alternative = f"replay {recording_arguments(recording, options.file_or_code)}"
         print_error(tr("cli.no-terminal-to-try", again=alternative))

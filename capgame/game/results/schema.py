@@ -340,9 +340,10 @@ def standing_counts(result: RunResult | ProductResult) -> dict[str, int]:
 
 
 def strip_details(result: RunResult) -> RunResult:
-    """Return the result without its long lists, to save memory when keeping many."""
+    """Return the result without its long lists, to save memory when keeping many. The totals all stay."""
+    products = tuple(replace(product, anomalies=(), refusals=(), timeline=()) for product in result.products)
     return replace(
-        result, products=(), anomalies=(), refusals=(), timeline=(), digests=(), outcomes={}, faults=(),
+        result, products=products, anomalies=(), refusals=(), timeline=(), digests=(), outcomes={}, faults=(),
         declined_failovers=(), scenarios=tuple(map(strip_details, result.scenarios)),
     )  # fmt: skip
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
-from capgame.game.results.schema import RunResult, standing_counts
+from capgame.game.results.schema import RunResult, product_results, standing_counts
 from capgame.game.scenarios import severity
 from capgame.game.sweep.plan import SweepPlan, SweepPoint
 from capgame.game.sweep.running import SweepResult
@@ -74,12 +74,12 @@ def rank_designs(plan: SweepPlan, runs: Sequence[SweepResult]) -> list[DesignRun
 
 
 def count_failed(result: RunResult) -> int:
-    """Return the number of requests that were late, refused or not answered."""
-    return result.uptime.offered - result.uptime.in_time
+    """Return the number of requests that were late, refused or not answered, in all products."""
+    return sum(part.uptime.offered - part.uptime.in_time for part in product_results(result).values())
 
 
 def count_wrong(result: RunResult) -> int:
-    return sum(standing_counts(result).values())
+    return sum(sum(standing_counts(part).values()) for part in product_results(result).values())
 
 
 def _group_by_design(plan: SweepPlan, runs: Sequence[SweepResult]) -> list[DesignRuns]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 
@@ -13,6 +14,7 @@ from capgame.levels.schema.diagnostics import KeyPath, raise_at_keys
 from capgame.levels.sections.causes import CAUSES_MAX, RootCause
 from capgame.levels.yaml.tree import YamlMapping
 
+_SCENARIO_NAME = re.compile(r"\w[\w.-]*")  # commands, move scripts and replays must be able to spell it
 _Finding = tuple[KeyPath, Problem]
 
 
@@ -54,6 +56,9 @@ def _check_rules(level: Level, tree: YamlMapping) -> Iterator[_Finding]:
     if isinstance(moves, YamlMapping) and "from" in moves and not level.moves.from_page:
         yield ("moves", "from"), _excluded(tr("drill.moves-from-page"))
     for cause in level.causes:
+        if not _SCENARIO_NAME.fullmatch(cause.name):
+            advice = tr("loader.example", example="disk-full")
+            yield ("causes", cause.name), Problem("", cause.name, tr("drill.a-scenario-name"), advice)
         if cause.third_star:
             yield ("causes", cause.name, "third-star"), _excluded(tr("drill.shared-stars"))
 

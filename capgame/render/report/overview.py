@@ -96,7 +96,7 @@ def invitation(captured: CapturedRun, file_name: str, site: str = "") -> Invitat
     """`file_name` is the report's own, and `site` is where the game can be played in a browser."""
     level, home = captured.level, find_homepage()
     links = [(tr("overview.get-game"), home)] if home else []
-    if site and level.shipped:
+    if site and level.shipped and not captured.result.cause_forced:  # a link has no cause
         night = ShareLink(level=level.id, seed=captured.result.seed.strip())
         links.insert(0, (tr("overview.in-browser"), night.at(site)))
     if not captured.code:

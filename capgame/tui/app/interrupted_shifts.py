@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from capgame.errors import BadInput
 from capgame.levels.index import level_key
+from capgame.levels.scenarios import is_cause_forced
 
 if TYPE_CHECKING:
     from capgame.game.past import RewindableRun
@@ -17,6 +18,8 @@ INTERRUPTED_SAVE_KEY = "interrupted"  # by level; null once that night has been 
 
 
 def keep_shift(progress: Progress, run: RewindableRun) -> None:
+    if is_cause_forced(run.config.level, run.config.seed):  # it would resume under another cause, and count
+        return
     choices = run.choices
     entry = {
         "offer": choices.offer,

@@ -87,7 +87,8 @@ def launch_game(
         app.campaign = Campaign(chosen, progress, seed=seed)
     if is_visit:
         app.campaign.mark_received(against)
-    if is_whole_drill(chosen) and not notice:
+    is_rival_drill = against is not None and bool(against.result.scenarios)
+    if (is_whole_drill(chosen) or is_rival_drill) and not notice:
         notice = tr("drill.one-scenario-on-screen", cause=night_cause(chosen, seed).name)
     if notice:
         app.call_later(app.notify, notice, severity="warning", timeout=NOTICE_S, markup=False)

@@ -5,12 +5,12 @@ from __future__ import annotations
 from capgame.analyses.account.investigation import observed_account
 from capgame.analyses.reruns.crashes import reporting_crash
 from capgame.analyses.reruns.steps import Steps
-from capgame.game.headless import HeadlessRun
-from capgame.game.runs import ScoredRun
+from capgame.game.headless import HeadlessRun, RunChoices
+from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.game.scenarios import in_each_scenario
 from capgame.i18n import join_sentences, punctuate, tr_prose
 from capgame.levels.level import Level
-from capgame.levels.nights import night_cause, with_all_causes
+from capgame.levels.nights import night_cause
 from capgame.sim.nemesis.descriptions import fault_label
 from capgame.views.account.items import count_harm, with_product
 from capgame.views.debrief.other_causes import CauseOutcome
@@ -22,9 +22,13 @@ def rerun_with_each_cause(scored: ScoredRun) -> Steps[tuple[CauseOutcome, ...]]:
     The moves keep their times, because the player could not have told the causes apart.
     """
     level = scored.loaded_level
-    runs = in_each_scenario(level, scored.choices)
+    # The seed's own night is a scenario of each fault that has alternatives, so the runs are keyed by their nights.
+    runs: dict[object, RunChoices] = {}
+    for choices in in_each_scenario(level, scored.choices):
+        night = PlannedRun(level, choices).level
+        runs.setdefault((night.cause, night.faults), choices)
     outcomes = []
-    for choices in runs:
+    for choices in runs.values():
         with reporting_crash(level):
             run = choices.run(level, traced=False)
         outcomes.append(_describe_outcome(run, scored.level))
@@ -43,8 +47,7 @@ def _describe_outcome(run: HeadlessRun, tonight: Level) -> CauseOutcome:
 
 
 def _describe_scenario(night: Level) -> str:
-    """Return the sentence of the night's cause, and the fault whose alternative the scenario decides."""
+    """Return the sentence of the night's cause, and what each fault with alternatives hit."""
     cause = tr_prose(night_cause(night).was) if night.causes else ""
-    if night.forced is None or night.forced.fault is None:
-        return cause
-    return join_sentences(cause, punctuate("{}.", fault_label(with_all_causes(night).faults[night.forced.fault])))
+    varying = [fault for fault in night.faults if fault.alternatives and not night.drill]
+    return join_sentences(cause, *(punctuate("{}.", fault_label(fault)) for fault in varying))

@@ -48,6 +48,7 @@ def _run_under_weaker_model(run: HeadlessRun) -> RunResult | None:
     try:
         score = {**read_layout(level.source).root.data["score"], "model": WEAKER_MODEL}
         edited = load_text(replace_keys(level.source, {"score": score}), level.path)
-        return ScoredRun.of(run).choices.run(edited, until_us=run.result.stopped_us, traced=False).result
+        choices = ScoredRun.of(run).requested.choices  # the edited level has forgotten a forced cause
+        return choices.run(edited, until_us=run.result.stopped_us, traced=False).result
     except CapgameError:
         return None
