@@ -87,7 +87,9 @@ def nobody_promoted(item, night):
         if state.machines[missed.primary].running:
             yield "the primary was running"
         return
-    script = [*night.result.script, replace(missed.promotion.move, at=missed.promotion.at_us).line]
+    # A move that the console refused is no part of the night, although it might be accepted after the promotion.
+    made = [replace(record.move, at=record.at).line for record in night.run.judged.operator.records if record.accepted]
+    script = [*made, replace(missed.promotion.move, at=missed.promotion.at_us).line]
     run = replace(night.choices, moves=tuple(script)).run(night.level, until_us=night.result.stopped_us, traced=False)
     if missed.promotion.wins != (run.result.won and not night.result.won):
         yield f"with the promotion, the shift is {run.result.outcome}"

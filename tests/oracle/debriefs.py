@@ -118,8 +118,11 @@ def _check_lines(lines, night, report):
 
 class Night:
     def __init__(self, level, run):
-        self.level, self.run, self.result = level, run, run.result
-        self.choices = ScoredRun(level, run.result).choices
+        scored = ScoredRun(level, run.result)
+        self.level = scored.loaded_level  # it keeps a forced cause, so that every replay has the same faults
+        self.run = run
+        self.result = run.result
+        self.choices = scored.choices
         self._replays = {}
 
     @cached_property
