@@ -19,6 +19,8 @@ from capgame.views.playback.weaker_model import _run_under_weaker_model
 from tests.support.command import capgame as command
 from tests.support.drills import (
     ANY_REGION,
+    CLUSTER,
+    DRILL,
     NAMED_CAUSES,
     NAMED_DRILL,
     REGIONS,
@@ -323,3 +325,12 @@ def test_a_sweep_counts_the_failures_of_all_products_and_a_row_names_its_product
 def test_the_weaker_model_is_tried_under_the_forced_cause():
     run = run_level(level_of(NAMED_CAUSES), cause="east-down")
     assert _run_under_weaker_model(run).cause == "east-down"
+
+
+def test_a_promotion_is_said_to_win_only_the_scenario_that_was_run_again(tmp_path):
+    text = CLUSTER.replace("raft: {leader: east, election-timeout: 500ms}", "primary-backup: {primary: east}")
+    text = text.replace("[restart, route]", "[promote]").replace("duration: 12s", "duration: 30s")
+    path = level_file(tmp_path, text + DRILL + "faults: [{at: 1s, crash: east or west}]\n")
+    report = " ".join(command("run", path).stdout.split())
+    assert "would have won this scenario." in report
+    assert "won the shift" not in report

@@ -90,7 +90,7 @@ def item_views(account: Account, level: Level, unit_prices: Mapping[str, Decimal
             is_formula=cause.is_formula,
             place=_describe_place(item, account.start_us),
             why=_describe_why(item, account.start_us),
-            failover=describe_failover(item.failover, account.start_us),
+            failover=describe_failover(item.failover, account.start_us, in_drill=level.drill),
         )
         views.append(view)
     return tuple(views)

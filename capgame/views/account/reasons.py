@@ -37,12 +37,12 @@ def describe_explanation(explanation: Explanation | None, start_us: int) -> str:
     return join_sentences(sentence, _describe_detour(explanation.detour))
 
 
-def describe_failover(failover: Takeover | NoFailover | NoPromotion | None, start_us: int) -> str:
+def describe_failover(failover: Takeover | NoFailover | NoPromotion | None, start_us: int, *, in_drill: bool) -> str:
     """Say when the cluster failed over, or that its monitor or the player did not. Return "" for None."""
     if failover is None:
         return ""
     if isinstance(failover, NoPromotion):
-        return join_sentences(tr("account.no-promotion"), _describe_promotion(failover.promotion, start_us))
+        return join_sentences(tr("account.no-promotion"), _describe_promotion(failover.promotion, start_us, in_drill))
     if isinstance(failover, Takeover):
         at = _clock(failover.at_us - start_us)
         return tr("account.failover", at=at, node=failover.node, previous=failover.previous)
@@ -51,15 +51,17 @@ def describe_failover(failover: Takeover | NoFailover | NoPromotion | None, star
     why = tr(f"account.declined-{first.obstacle}", primary=first.primary, detail=detail)
     since = _clock(first.at_us - start_us)
     declined = tr("account.declined", since=since, until=_clock(failover.until_us - start_us), why=why)
-    return join_sentences(describe_failover(failover.earlier, start_us), declined)
+    return join_sentences(describe_failover(failover.earlier, start_us, in_drill=in_drill), declined)
 
 
-def _describe_promotion(promotion: reasons.Promotion | None, start_us: int) -> str:
+def _describe_promotion(promotion: reasons.Promotion | None, start_us: int, in_drill: bool) -> str:
     if promotion is None:
         return ""
     at = _clock(promotion.at_us - start_us)
     if promotion.wins:
-        return tr("account.promotion-wins", move=promotion.move.text, at=at)
+        # Only one scenario of a drill was run again, and another may still be lost.
+        message_id = "account.promotion-wins-scenario" if in_drill else "account.promotion-wins"
+        return tr(message_id, move=promotion.move.text, at=at)
     return tr("account.promotion-saves", move=promotion.move.text, at=at, count=promotion.saved)
 
 
