@@ -85,7 +85,7 @@ def test_the_way_around_a_town_that_is_cut_off_is_drawn():
 
 
 def test_a_cut_between_two_towns_that_are_not_neighbours_has_its_own_bracket():
-    assert read_brackets(view_of("cut: bay | glen"))["bay~glen"] == "60 ms ╳ cut"
+    assert read_brackets(view_of("cut: bay | glen"))["bay~glen"] == "╳ cut (was 60 ms)"
 
 
 @pytest.mark.parametrize(

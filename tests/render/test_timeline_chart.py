@@ -65,6 +65,20 @@ def test_each_outcome_has_its_shade_and_the_legend_names_only_those():
     assert legend.strip() == "▂ served  ▓ late  ╳ wrong"
 
 
+def test_a_pause_of_a_second_leaves_no_notch_and_a_longer_one_thins_the_line():
+    outcomes = OutcomeTimes(served=(0, 2 * S, 5 * S), late=(6 * S, 8 * S))
+    assert chart([TimelineRow("eu", outcomes=outcomes)], 1, mode=RenderMode.LINE).text().startswith("EU   ▂▂▂▁▁▂▓·▓")
+
+
+@pytest.mark.parametrize(("height", "expected"), [(3, "EU down✕╱┃"), (2, "┃down")])
+def test_a_new_fault_is_named_in_the_past_unless_that_covers_outcomes(height, expected):
+    crash = fault("down", 10, None)._replace(labels=("EU down", "down", "crash"))
+    row = TimelineRow("eu", (crash,), OutcomeTimes(served=each_second(0, 12)))
+    canvas = RenderState().canvas(AXIS.right, height)
+    draw_chart(canvas, range(height), TimelineView(60 * S, 12 * S, (row,)), AXIS, ChartOptions(cursor_us=12 * S))
+    assert expected in canvas.text()
+
+
 def test_a_wrong_answer_shows_among_many_failed_requests():
     rows = [TimelineRow("eu", outcomes=OutcomeTimes(refused=(0,) * 20 + (S,) * 20, wrong=(0,)))]
     assert chart(rows, 1, mode=RenderMode.LINE).text().startswith("EU   ╳╱·")

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -88,12 +87,7 @@ def draw_link_labels(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink,
     rects = []
     brackets = place_links(layout, links).values()
     for bracket in brackets:
-        link = bracket.link
-        width = bracket.rect.width - 2
-        label = link_label(link, width)
-        is_under_wall = layout.has_link_in_gutter and link.is_cut and link.one_way_to is None
-        if is_under_wall and format_ms(link.round_trip_us) not in label:  # the wall shows the cut, but not the time
-            label = link_label(replace(link, is_cut=False), width)
+        label = link_label(bracket.link, bracket.rect.width - 2)
         x = bracket.left + (bracket.rect.width - text_width(label)) // 2
         colour = _label_colour(canvas, bracket.link)
         canvas.put(x, bracket.y, label, colour, canvas.background, bold=bracket.link.is_faulty)
@@ -110,6 +104,8 @@ def link_label(link: RegionLink, max_width: int) -> str:
         return first_that_fits(max_width, f" {time} ", time, time.replace(" ", ""), format_bare_ms(link.round_trip_us))
     word = tr("placement.link-cut" if link.is_cut else "placement.link-degraded")
     sign = "╳" if link.is_cut else "≈"
+    if link.is_cut and link.one_way_to is None:  # beside a bare time, the link would seem to carry messages still
+        return first_that_fits(max_width, f" {tr('placement.link-was', cut=word, time=time)} ", f" {word} ", word, sign)
     if link.one_way_to == link.ends[1]:
         word, sign = f"▸▸{word}", f"▸{sign}"
     elif link.one_way_to == link.ends[0]:

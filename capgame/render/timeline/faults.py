@@ -243,8 +243,8 @@ def _label_options(
         for blocked in ({cursor_x, *covered}, covered):
             for label in labels:
                 yield from _inside(start, label, blocked, is_overlapped=not occupied.isdisjoint(bar.columns))
-        for name in reversed(names):
-            yield from _beside(axis, start, name, cursor_x, occupied)
+        for name in reversed(names) if others else names:  # a short name leaves room for other labels
+            yield from _beside(axis, start, name, cursor_x, occupied, has_own_row=is_padded)
 
 
 def _inside(start: FaultText, label: str, blocked: Set[int], *, is_overlapped: bool) -> Iterator[FaultText]:
@@ -257,17 +257,22 @@ def _inside(start: FaultText, label: str, blocked: Set[int], *, is_overlapped: b
             yield option
 
 
-def _beside(axis: TimeAxis, start: FaultText, name: str, cursor_x: int, occupied: Set[int]) -> Iterator[FaultText]:
-    """Yield the places of a label that is too long for its bar: from the glyph on, after the cursor, and before."""
+def _beside(
+    axis: TimeAxis, start: FaultText, name: str, cursor_x: int, occupied: Set[int], *, has_own_row: bool
+) -> Iterator[FaultText]:
+    """Yield the places of a label that is too long for its bar: from the glyph on, before it, and after the cursor.
+
+    After the cursor a fault seems yet to come, but before its glyph the label covers any outcomes in the same row.
+    """
     bar = start.bar
     width = text_width(name)
     stop = axis.right
     if bar.is_over and not bar.selected and cursor_x > start.x:
         stop = cursor_x
     options = [FaultText(start.x + 1, name, bar), FaultText(start.x + 2, name, bar)]  # another glyph may be in between
-    if start.x <= cursor_x <= bar.columns.stop:
-        options.append(FaultText(cursor_x + 1, name, bar))
-    options.append(FaultText(start.x - width, name, bar))
+    before = [FaultText(start.x - width, name, bar)]
+    after = [FaultText(cursor_x + 1, name, bar)] if start.x <= cursor_x <= bar.columns.stop else []
+    options += before + after if has_own_row else after + before
     for option in options:
         is_clear = option.x > start.x or occupied.isdisjoint(option.columns)
         if is_clear and axis.left <= option.x <= stop - width and (bar.selected or cursor_x not in option.columns):

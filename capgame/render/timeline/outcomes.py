@@ -1,6 +1,6 @@
 """The lane of request outcomes, and its legend.
 
-    ▂▂▂▂▂▂▃▆▆▆▆▆▄▂▂▁▂▂▂
+    ▂▂▂▂▂▂▃▆▆▆▆▆▄▂▂▁▁▁▁▂▂▂
 
 Served requests are a low line. A column with failures takes their colour, and rises with their share. It stays below
 the top of its row, so that a fault's band shows above it.
@@ -21,6 +21,7 @@ from capgame.render.palette import Palette
 from capgame.render.text import text_width
 from capgame.render.timeline.axis import TimeAxis
 from capgame.render.timeline.faults import FaultText
+from capgame.values.units import SECOND_US
 from capgame.views.timeline.view import OutcomeCounts, count_outcomes
 
 
@@ -43,6 +44,7 @@ _BLOCKS = "▂▃▄▅▆"  # by quarters
 _MONOCHROME_GLYPHS = {Shade.LATE: "▓", Shade.REFUSED: "╱", Shade.WRONG: "╳"}
 _FAILURES = (Shade.LATE, Shade.REFUSED, Shade.WRONG)
 _HALF = 2  # in quarters
+_BRIEF_PAUSE_US = SECOND_US  # requests arrive at random, and a notch for each such pause would look like an outage
 
 
 def outcome_cells(axis: TimeAxis, outcomes: OutcomeTimes, until: int) -> list[OutcomeCell]:
@@ -51,9 +53,13 @@ def outcome_cells(axis: TimeAxis, outcomes: OutcomeTimes, until: int) -> list[Ou
     if until >= axis.duration:  # the last column is only the end, so what comes after the shift goes in the one before
         starts = starts[:-1]
     cells: list[OutcomeCell] = []
-    for cell in map(_cell, count_outcomes(outcomes, starts)):
-        is_quiet = cell.shade is Shade.IDLE and cells and cells[-1].shade in (Shade.SERVED, Shade.QUIET)
-        cells.append(OutcomeCell(Shade.QUIET) if is_quiet else cell)
+    for cell, run in groupby(map(_cell, count_outcomes(outcomes, starts))):
+        width = len(list(run))
+        if cell.shade is Shade.IDLE and cells and cells[-1].shade is Shade.SERVED:
+            is_brief = width * axis.duration <= _BRIEF_PAUSE_US * axis.columns
+            cells += [OutcomeCell(Shade.SERVED if is_brief else Shade.QUIET)] * width
+        else:
+            cells += [cell] * width
     return cells
 
 
