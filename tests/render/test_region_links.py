@@ -84,8 +84,16 @@ def test_the_way_around_a_town_that_is_cut_off_is_drawn():
     assert read_brackets(view_of("cut: mesa | bay glen cape")) == {"bay~glen": "60 ms", "glen~cape": "50 ms"}
 
 
+@pytest.mark.parametrize(("second", "has_bracket"), [(3, True), (8, False)])
+def test_a_wall_replaces_the_bracket_between_two_regions(second, has_bracket):
+    view = build_shift_view(run_until(find_level("sold-out"), second * S))
+    text = draw_shift((80, 24), view, STILL).text()
+    assert ("├" in text and "80 ms" in text, "CUT" in text) == (has_bracket, not has_bracket)
+    assert "╳ cut" not in text
+
+
 def test_a_cut_between_two_towns_that_are_not_neighbours_has_its_own_bracket():
-    assert read_brackets(view_of("cut: bay | glen"))["bay~glen"] == "╳ cut (was 60 ms)"
+    assert read_brackets(view_of("cut: bay | glen"))["bay~glen"] == "╳ cut"
 
 
 @pytest.mark.parametrize(

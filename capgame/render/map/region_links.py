@@ -72,7 +72,7 @@ def bracket_in_row(layout: MapLayout, link: RegionLink, row: int) -> Bracket:
 def draw_region_links(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink, ...]) -> None:
     """Draw the brackets, the longest first. `draw_link_labels` labels them later, over the messages."""
     left_end, right_end = "├┤" if layout.has_link_in_gutter else "└┘"
-    for bracket in reversed(place_links(layout, links).values()):
+    for bracket in reversed(_visible_brackets(layout, links)):
         link = bracket.link
         colour = _line_colour(canvas, link)
         for y in range(layout.links.y, bracket.y):
@@ -85,7 +85,7 @@ def draw_region_links(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink
 def draw_link_labels(canvas: Canvas, layout: MapLayout, links: tuple[RegionLink, ...]) -> list[Rect]:
     """Label the brackets, and list the links that have none. Return the rectangles of those texts."""
     rects = []
-    brackets = place_links(layout, links).values()
+    brackets = _visible_brackets(layout, links)
     for bracket in brackets:
         label = link_label(bracket.link, bracket.rect.width - 2)
         x = bracket.left + (bracket.rect.width - text_width(label)) // 2
@@ -104,13 +104,23 @@ def link_label(link: RegionLink, max_width: int) -> str:
         return first_that_fits(max_width, f" {time} ", time, time.replace(" ", ""), format_bare_ms(link.round_trip_us))
     word = tr("placement.link-cut" if link.is_cut else "placement.link-degraded")
     sign = "╳" if link.is_cut else "≈"
-    if link.is_cut and link.one_way_to is None:  # beside a bare time, the link would seem to carry messages still
-        return first_that_fits(max_width, f" {tr('placement.link-was', cut=word, time=time)} ", f" {word} ", word, sign)
+    if _is_cut_both_ways(link):  # a time would read as traffic that still crosses, or as the length of the cut
+        return first_that_fits(max_width, f" {word} ", word, sign)
     if link.one_way_to == link.ends[1]:
         word, sign = f"▸▸{word}", f"▸{sign}"
     elif link.one_way_to == link.ends[0]:
         word, sign = f"{word}◂◂", f"{sign}◂"
     return first_that_fits(max_width, f" {time} {word} ", f" {time} {sign} ", f" {word} ", word, sign)
+
+
+def _visible_brackets(layout: MapLayout, links: tuple[RegionLink, ...]) -> list[Bracket]:
+    """Leave out a bracket that would cross the wall of its own cut, where it would look like a second fault."""
+    brackets = place_links(layout, links).values()
+    return [bracket for bracket in brackets if not (layout.has_link_in_gutter and _is_cut_both_ways(bracket.link))]
+
+
+def _is_cut_both_ways(link: RegionLink) -> bool:
+    return link.is_cut and link.one_way_to is None
 
 
 def _draw_listed_links(
