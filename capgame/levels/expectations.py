@@ -198,10 +198,15 @@ class Expectation:
     def judge(self, result: object) -> ClaimVerdict:
         """Check an untimed claim against the result of a run."""
         assert self.at is None, f"{self.text} is about an instant"
+        scenarios = _list_parts(result, "scenarios")
         if self.subject in LATENCY_PATHS:
-            value: object = _look_up_latency(result, self.subject, self.region)
+            value: object = _look_up_latency(scenarios, _latency_path_in(self.region, self.subject))
+        elif self.subject.startswith("counts."):
+            value = max(_look_up_count(scenario, self.subject, self.op) for scenario in scenarios)
+        elif self.subject.startswith("contracts."):
+            value = _look_up_contract(scenarios, self.subject)
         else:
-            value = _look_up_result(result, self.subject, self.op)
+            value = _follow_path(result, self.subject)
         return self._compare(_to_claim_value(value), RESULT_PATHS[self.subject])
 
     def judge_at(self, world: WorldProbe) -> ClaimVerdict:
@@ -345,38 +350,41 @@ def _parse_value(text: str, kind: ValueKind) -> ClaimValue:
     raise BadInput(Problem("value", text, tr(f"loader.kind-{kind.value}"), tr("loader.compare-advice")))
 
 
-def _look_up_result(result: object, path: str, op: str) -> object:
-    """Return the result's value at a path. An anomaly that the result does not list has a count of 0.
+def _look_up_count(scenario: object, path: str, op: str) -> int:
+    """Return how often an anomaly occurred in one scenario, which is 0 if its result does not list it.
 
-    The top-level result shows only the worst product in the worst scenario, which must not hide another's anomalies or
-    broken contract. An upper bound on a count must hold for every one.
+    The top level shows only the worst product, which must not hide another's anomalies. An upper bound must hold for
+    every product.
     """
-    value = _follow_path(result, path)
-    others = [_follow_path(part, path) for part in _list_parts(result)]
-    if path.startswith("counts."):
-        counts = [count for count in (value, *others) if isinstance(count, int)]
-        return max(counts, default=0) if op in ("<", "<=") else value or sum(counts)
-    if path.startswith("contracts."):
-        return next((state for state in ("broken", "kept") if state in (value, *others)), None)
-    return value
+    counts = _numbers_by_product(scenario, path)
+    if op in ("<", "<="):
+        return max(counts, default=0)
+    shown = _follow_path(scenario, path)
+    return shown if isinstance(shown, int) and shown else sum(counts)
 
 
-def _look_up_latency(result: object, path: str, region: str) -> int | None:
-    """Return an answer time in microseconds, or None if no such request was answered.
-
-    With several products or scenarios it is that of the slowest, which the top-level result need not show.
-    """
-    times_us = (_follow_path(part, f"{_latency_path_in(region, path)}_us") for part in _list_parts(result))
-    return max((time_us for time_us in times_us if isinstance(time_us, int)), default=None)
+def _look_up_contract(scenarios: Sequence[object], path: str) -> str | None:
+    """Return a contract's state, or None if nothing has it. It is broken if any product breaks it in any scenario."""
+    states = [_follow_path(product, path) for scenario in scenarios for product in _list_parts(scenario, "products")]
+    return next((state for state in ("broken", "kept") if state in states), None)
 
 
-def _list_parts(result: object) -> list[object]:
-    """Return the result of each product in each scenario."""
-    for key in ("scenarios", "products"):
-        parts = _follow_path(result, key)
-        if isinstance(parts, Sequence) and parts:
-            return [leaf for part in parts for leaf in _list_parts(part)]
-    return [result]
+def _look_up_latency(scenarios: Sequence[object], path: str) -> int | None:
+    """Return the slowest product's answer time in microseconds, or None if a scenario answered no such request."""
+    times_us = [_numbers_by_product(scenario, f"{path}_us") for scenario in scenarios]
+    return max(map(max, times_us)) if all(times_us) else None
+
+
+def _numbers_by_product(scenario: object, path: str) -> list[int]:
+    """Return the number at a path for each product that has one."""
+    values = (_follow_path(product, path) for product in _list_parts(scenario, "products"))
+    return [value for value in values if isinstance(value, int)]
+
+
+def _list_parts(result: object, key: str) -> Sequence[object]:
+    """Return a result's `scenarios` or `products`. A result that has none is its own only part."""
+    parts = _follow_path(result, key)
+    return parts if isinstance(parts, Sequence) and parts else [result]
 
 
 def _follow_path(value: object, path: str) -> object:
