@@ -19,6 +19,8 @@ from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.game.script import TimedMoves
 from capgame.i18n import tr, tr_lazy, tr_term
 from capgame.levels.level import Level
+from capgame.levels.nights import draw_night
+from capgame.levels.scenarios import cause_name
 from capgame.records.best_run import ScoreSample
 from capgame.records.share_text import OUTCOME_LABELS, format_stars
 from capgame.values.seed import canonical_seed
@@ -139,10 +141,12 @@ class Opponent(NamedTuple):
         return tr("console.came-with", endings=ending, stars=stars, score=result.score, offer=offer)
 
     def played_same_night(self, level: Level, night: str) -> bool:
-        """A shift is one scenario, so it can't be compared with a whole drill."""
-        if self.result.scenarios:
+        """Return whether a shift on `night` has this run's faults and customers."""
+        if self.result.scenarios:  # a shift is one scenario, and not a whole drill
             return False
-        return level.hash == self.run.level.hash and canonical_seed(night) == canonical_seed(self.result.seed)
+        if level.hash != self.run.level.hash or canonical_seed(night) != canonical_seed(self.result.seed):
+            return False
+        return cause_name(draw_night(level, night), night) == cause_name(self.run.level, night)
 
     def race(self, *, alike: bool) -> Race:
         """Return a race against this run. `alike` means that the player uses the same plan, so only moves differ."""

@@ -20,6 +20,7 @@ from capgame.errors import sanitize
 from capgame.game.results.schema import RunResult
 from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.scenarios import force_cause
 from capgame.records.share_code import is_playground_code
 from capgame.records.submissions.recording import Recording
 from capgame.records.verification import Unverified, load_replay_level, older_rules_notice
@@ -55,6 +56,8 @@ def run_try(options: argparse.Namespace) -> int:
     options.levels = None
     if rival is None:
         level = load_replay_level(recording.replay)
+        if recording.replay.cause:
+            level = force_cause(level, recording.replay.cause)
         return open_game(options, level=level, seed=recording.replay.seed, is_received=True, notice=notice)
     results: list[RunResult] = []
     code = open_game(
@@ -65,7 +68,8 @@ def run_try(options: argparse.Namespace) -> int:
         against=rival,
         notice=notice,
     )
-    attempts = [result for result in results if (result.level, result.seed) == (rival.result.level, rival.result.seed)]
+    night = rival.result.level, rival.result.seed, rival.result.cause
+    attempts = [result for result in results if (result.level, result.seed, result.cause) == night]
     if attempts:
         best = max(attempts, key=lambda result: result.score)
         print(_compare(best, rival, recording_arguments(recording, options.file_or_code)))

@@ -154,7 +154,10 @@ class Campaign:
         """Return the player's version of a recorded run's level, or None if they lack it.
 
         A recording doesn't name the pack of a level that it embeds, so that level is recognized by its hash.
+        A level with a forced cause is never theirs, because their version would deal the seed's cause.
         """
+        if level.forced is not None:
+            return None
         if level.shipped:
             return self._find(level.id)
         return next((own for own in self.levels if (own.id, own.hash) == (level.id, level.hash)), None)
