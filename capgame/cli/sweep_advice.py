@@ -15,7 +15,7 @@ from capgame.game.shell_commands import command_for_planned_run
 from capgame.game.sweep.knob_values import ALL
 from capgame.game.sweep.plan import SweepPlan, SweepPoint
 from capgame.game.sweep.ranking import DesignRuns
-from capgame.i18n import tr
+from capgame.i18n import join_names, tr
 from capgame.levels.loader import load_text
 from capgame.levels.scenarios import scenario_names
 from capgame.runtime import shell
@@ -72,9 +72,12 @@ def repeat_command(plan: SweepPlan, point: SweepPoint, shared: Sequence[str]) ->
 def _describe_best(plan: SweepPlan, ranked: Sequence[DesignRuns]) -> str:
     best = ranked[0]
     is_finished = sum(len(design.results) for design in ranked) == len(plan.points)
+    description = ", ".join([" / ".join(best.offers), *describe_knobs(best.worst_point)])
+    if plan.scenarios and not plan.has_every_scenario:
+        description = tr("sweep.design-under", design=description, causes=join_names(plan.scenarios))
     return tr(
         "sweep.best" if is_finished else "sweep.best-so-far",
-        design=", ".join([" / ".join(best.offers), *describe_knobs(best.worst_point)]),
+        design=description,
         won=best.wins,
         runs=len(best.results),
         score=best.worst.score,
@@ -89,6 +92,8 @@ def _suggest_options(plan: SweepPlan, ranked: Sequence[DesignRuns]) -> Iterator[
         return
     if not plan.scenarios and scenario_names(plan.level):
         yield tr("sweep.try-causes")
+    if plan.scenarios and not plan.has_every_scenario:
+        yield tr("sweep.try-other-causes")
     if plan.scenarios and plan.request.seeds is None:
         yield tr("sweep.try-seeds")
 

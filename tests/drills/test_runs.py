@@ -13,6 +13,7 @@ from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.runs import ScoredRun
 from capgame.game.scenarios import drill_result
+from capgame.i18n import tr
 from capgame.levels.expectations import ClaimFailed, ClaimHeld, Expectation
 from capgame.views.playback.other_causes import rerun_with_each_cause
 from capgame.views.playback.weaker_model import _run_under_weaker_model
@@ -334,3 +335,29 @@ def test_a_promotion_is_said_to_win_only_the_scenario_that_was_run_again(tmp_pat
     report = " ".join(command("run", path).stdout.split())
     assert "would have won this scenario." in report
     assert "won the shift" not in report
+
+
+@pytest.mark.parametrize(
+    ("claim", "holds"), [("is 53", True), (">= 53", True), ("<= 53", True), ("> 53", False), ("is 6", False)]
+)
+@pytest.mark.parametrize("in_worst", [0, 6])
+def test_a_count_is_the_largest_of_the_scenarios_for_every_operator(in_worst, claim, holds):
+    scenarios = [{"counts": {"stale-read": count}} for count in (25, 53, in_worst)]
+    verdict = Expectation.parse(f"counts.stale-read {claim}").judge({**scenarios[-1], "scenarios": scenarios})
+    assert isinstance(verdict, ClaimHeld) == holds
+
+
+def test_a_scenario_that_answers_nothing_fails_a_bound_on_answer_times(tmp_path):
+    text = NAMED_DRILL.replace("{at: 1s, crash: east,", "{at: 0s, crash: east,")
+    arguments = "run", level_file(tmp_path, text), "--expect", "latency.p99 < 10s"
+    assert command(*arguments, "--cause", "calm").returncode == 0
+    assert command(*arguments, "--cause", "east-down").returncode == 1
+    assert command(*arguments).returncode == 1
+
+
+def test_a_sweep_of_one_scenario_says_that_it_left_out_the_others(tmp_path):
+    arguments = "sweep", level_file(tmp_path, NAMED_DRILL), "--jobs", "1", "--knob", "place=2-2-1,3-1-1"
+    partial, whole = (" ".join(command(*arguments, "--cause", cause).stdout.split()) for cause in ("calm", "all"))
+    for text in (tr("sweep.design-under", design="", causes="calm"), tr("sweep.try-other-causes")):
+        assert text in partial
+        assert text not in whole

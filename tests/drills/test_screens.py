@@ -1,15 +1,18 @@
 """A forced cause in the game: it is played and marked, and leaves no score."""
 
 import pytest
+from textual import events
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.past import RewindableRun
 from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.scenarios import force_cause
 from capgame.playground.opening import playground_text
 from capgame.records.progress import Progress
+from capgame.records.share_code import encode_run
 from capgame.render.pages.editor import unattended_run_view
 from capgame.tui.app.interrupted_shifts import find_kept_shift, keep_shift
 from capgame.tui.progress.nights import NightPicker
@@ -63,3 +66,28 @@ def test_an_interrupted_shift_is_kept_only_under_the_cause_of_its_seed(tmp_path,
     progress = Progress(tmp_path)
     keep_shift(progress, RewindableRun.of(PlannedRun(level, RunChoices(cause=cause))))
     assert (find_kept_shift(progress, level) is not None) == is_kept
+
+
+@pytest.mark.slow
+async def test_a_pasted_code_keeps_its_forced_cause_in_a_level_that_the_player_has(tmp_path):
+    level = find_level("odd-one-out")
+    theirs = ScoredRun.of(PlannedRun(level, RunChoices(cause="street")).play())
+    assert theirs.result.cause_forced
+    assert not Opponent(theirs).played_same_night(level, theirs.result.seed)
+    async with playing(tmp_path, won=True, analysed=False) as player:
+        player.app.post_message(events.Paste(encode_run(theirs)))
+        await player.until(lambda: quote("rival.take-on") in player.text)
+        await player.press("enter")
+        await player.until(lambda: player.app.campaign.opponent is not None)
+        opened = player.app.campaign.level
+    assert RunChoices(seed=theirs.result.seed).run(opened).result.digest == theirs.result.digest
+    assert Opponent(theirs).played_same_night(opened, theirs.result.seed)
+
+
+@pytest.mark.slow
+async def test_a_pasted_drill_says_that_only_its_worst_scenario_is_played(tmp_path):
+    code = encode_run(ScoredRun.of(PlannedRun(level_of(NAMED_DRILL), RunChoices()).play()))
+    async with playing(tmp_path, size=(80, 24), won=True, analysed=False) as player:
+        player.app.post_message(events.Paste(code))
+        await player.until(lambda: quote("rival.take-on") in player.text)
+        assert tr("drill.take-on-worst", cause="east-down") in " ".join(player.text.split())

@@ -6,6 +6,7 @@ import pytest
 
 import capgame
 from capgame.errors import NotVerified
+from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.records.share_code import decode_run
 from tests.support.command import capgame as command
@@ -96,3 +97,17 @@ def test_drills_that_differ_outside_their_worst_scenario_are_not_called_identica
     assert quote("drill.diff-elsewhere") in command("diff", str(idle), str(busy)).stdout
     assert json.loads(command("diff", str(idle), str(busy), "--json").stdout)["apart"] == ["scenarios"]
     assert quote("pages.diff-same") in command("diff", str(idle), str(idle)).stdout
+
+
+@pytest.mark.parametrize("cause", [None, "east-down"])
+def test_only_a_single_scenario_is_raced_and_compared_with_other_plays(tmp_path, cause):
+    is_whole = cause is None
+    challenge = tr("drill.take-on-worst", cause="east-down")
+    replay = saved(tmp_path, "drill", level=NAMED_DRILL, cause=cause)
+    assert (challenge in command("replay", str(replay)).stdout) == is_whole
+    output = tmp_path / "drill.md"
+    assert command("report", str(replay), "--out", str(output)).returncode == 0
+    markdown = output.read_text(encoding="utf-8")
+    assert (challenge in markdown) == is_whole
+    assert (tr("overview.same-night") in markdown) != is_whole
+    assert ("1. majority" in markdown) != is_whole

@@ -80,6 +80,8 @@ class CapturedRun:
     async def _compare(self, runner: JobRunner) -> TradeOffView:
         config = self.run.service.config
         yours = play_point(self.scored, config.product)
+        if self.result.scenarios:  # a play that does better in a drill's worst scenario may lose another
+            return TradeOffView(self.level, config, yours)
         table = PlayTable(runner, self.level, config.product)
         comparison = await compare_run(table, yours, [offer.offer for offer in offer_views(self.scored)])
         points = (table.points[choices] for choices in comparison.known)

@@ -29,6 +29,7 @@ from capgame.tui.terminal.capabilities import Platform, configured_site_url
 from capgame.tui.terminal.crashes import save_crash_report
 from capgame.tui.terminal.signals import handle_exit_signals, schedule_exit
 from capgame.tui.widgets.game_screen import GameContext
+from capgame.views.rival import describe_drill_challenge
 
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
@@ -87,8 +88,9 @@ def launch_game(
         app.campaign = Campaign(chosen, progress, seed=seed)
     if is_visit:
         app.campaign.mark_received(against)
-    is_rival_drill = against is not None and bool(against.result.scenarios)
-    if (is_whole_drill(chosen) or is_rival_drill) and not notice:
+    if against is not None and not notice:
+        notice = describe_drill_challenge(against.result)
+    if is_whole_drill(chosen) and not notice:
         notice = tr("drill.one-scenario-on-screen", cause=night_cause(chosen, seed).name)
     if notice:
         app.call_later(app.notify, notice, severity="warning", timeout=NOTICE_S, markup=False)
