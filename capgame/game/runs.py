@@ -98,6 +98,11 @@ class ScoredRun:
         return PlannedRun(self.loaded_level, choices)
 
     @property
+    def has_chosen_cause(self) -> bool:
+        """Whether it is a single night whose cause was chosen, even if the seed has that cause too."""
+        return self.loaded_level.forced is not None and not self.result.scenarios
+
+    @property
     def requested(self) -> PlannedRun:
         """The run as a command or a replay states it: a whole drill with its runbook, or a night and its cause."""
         level = replace(self.loaded_level, forced=None)

@@ -40,6 +40,11 @@ def force_cause(level: Level, name: str, thing: str = "cause") -> Level:
     return draw_night(replace(level, forced=scenarios[name]))
 
 
+def without_forced_cause(level: Level) -> Level:
+    """Undo `force_cause`, so that each seed selects the cause again."""
+    return level if level.forced is None else draw_night(replace(level, forced=None))
+
+
 def nights_by_scenario(level: Level, seed: str = "") -> dict[str, Level]:
     """Return the seed's night in each scenario. A level without scenarios has its one night under an empty name."""
     nights = {name: draw_night(force_cause(level, name), seed) for name in scenario_names(level)}

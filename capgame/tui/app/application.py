@@ -31,6 +31,7 @@ from capgame.errors import BadInput, Crashed, sanitize
 from capgame.i18n import ENGLISH, NO_WORDS, current_language, set_language, set_level_words, tr, tr_lazy
 from capgame.levels.catalogue import Catalogue, load_catalogue
 from capgame.levels.level import Level
+from capgame.levels.scenarios import without_forced_cause
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME, Palette
@@ -53,7 +54,7 @@ from capgame.tui.messages import (
 )
 from capgame.tui.preferences.options import PlayerOptions, default_options
 from capgame.tui.preferences.store import PreferenceStore
-from capgame.tui.progress.campaign import Campaign
+from capgame.tui.progress.campaign import Campaign, single_level_campaign
 from capgame.tui.progress.first_launch import is_first_launch
 from capgame.tui.terminal.ambiguous_width import AmbiguousWidthDetector, configured_width
 from capgame.tui.terminal.capabilities import Platform
@@ -182,10 +183,12 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.runs = RunHost(on_guest_died)
         self.scheduler = Scheduler(self.platform.worker(), self.platform.worker(), on_run_crash, on_job_bug)
         self.jobs = self.scheduler.client(Priority.IN_SIGHT)
-        campaign = Campaign(level, progress, self._load_catalogue, offer=offer, seed=seed)
+        campaign = Campaign(without_forced_cause(level), progress, self._load_catalogue, offer=offer, seed=seed)
         self._navigation = Navigator(
             self, campaign, self.scheduler, folders, skip_home=skip_home, home_screen=home_screen
         )
+        if level.forced is not None:
+            self.campaign = single_level_campaign(level, progress, offer=offer, seed=seed)
         self._updates = UpdateWatcher(self, self._navigation, self.scheduler, progress)
         self._first_screen, self._tonight, self._link = first_screen, tonight, link
         self._tutorial = is_first_launch(progress) if tutorial is None else tutorial

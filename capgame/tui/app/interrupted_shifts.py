@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from capgame.errors import BadInput
 from capgame.levels.index import level_key
-from capgame.levels.scenarios import is_cause_forced
 
 if TYPE_CHECKING:
     from capgame.game.past import RewindableRun
@@ -18,7 +17,8 @@ INTERRUPTED_SAVE_KEY = "interrupted"  # by level; null once that night has been 
 
 
 def keep_shift(progress: Progress, run: RewindableRun) -> None:
-    if is_cause_forced(run.config.level, run.config.seed):  # it would resume under another cause, and count
+    level = run.config.level
+    if level.forced is not None or level.drill:  # it would resume under the cause of its seed
         return
     choices = run.choices
     entry = {
@@ -28,13 +28,13 @@ def keep_shift(progress: Progress, run: RewindableRun) -> None:
         "moves": list(choices.moves),
         "until_us": run.until,
     }
-    progress.choose(**{INTERRUPTED_SAVE_KEY: {level_key(run.config.level): entry}})
+    progress.choose(**{INTERRUPTED_SAVE_KEY: {level_key(level): entry}})
 
 
 def find_kept_shift(progress: Progress, level: Level) -> RewindableRun | None:
     """Return the level's interrupted shift; None if there is none, or if the level no longer allows it."""
     entry = progress.table(INTERRUPTED_SAVE_KEY).get(level_key(level))
-    if not entry:
+    if not entry or level.forced is not None:
         return None
     from capgame.game.headless import RunChoices  # imported late: the first screen needs no simulator
     from capgame.game.past import RewindableRun

@@ -24,7 +24,7 @@ from capgame.runtime.saves_folder import saves_folder
 from capgame.runtime.user_errors import holding_notices
 from capgame.tui.app.application import CapgameApp, ScreenFactory
 from capgame.tui.preferences.options import default_options, external_overrides
-from capgame.tui.progress.campaign import Campaign, find_first_level
+from capgame.tui.progress.campaign import find_first_level, single_level_campaign
 from capgame.tui.terminal.capabilities import Platform, configured_site_url
 from capgame.tui.terminal.crashes import save_crash_report
 from capgame.tui.terminal.signals import handle_exit_signals, schedule_exit
@@ -85,7 +85,7 @@ def launch_game(
     )
     if is_senders_own:
         app.campaign.is_visiting = True  # so that home opens where the player left off
-        app.campaign = Campaign(chosen, progress, seed=seed)
+        app.campaign = single_level_campaign(chosen, progress, seed=seed)
     if is_visit:
         app.campaign.mark_received(against)
     if against is not None and not notice:

@@ -42,7 +42,7 @@ from capgame.tui.messages import (
     StartShift,
     TutorialOver,
 )
-from capgame.tui.progress.campaign import Campaign
+from capgame.tui.progress.campaign import Campaign, single_level_campaign
 from capgame.tui.progress.first_launch import is_first_launch, keep_tutorial_pending, record_tutorial
 from capgame.tui.progress.last_attempts import LastAttempts, Retry
 from capgame.tui.progress.way_on import find_way_on
@@ -383,6 +383,8 @@ class Navigator:
         return ShareLink(level=campaign.key, seed=seed, strategy=strategy) if self._is_linkable(level) else ShareLink()
 
     def _is_linkable(self, level: Level) -> bool:
+        if level.forced is not None:  # a link has no cause
+            return False
         with suppress(BadInput):
             return find_level(full_name(level), self._folders).hash == level.hash
         return False
@@ -480,7 +482,7 @@ class Navigator:
         race = message.played.race.branch(past, moment.at)
         self._watching, self._borrowed = False, self._borrowed or message.borrowed
         if message.level is not None:
-            self.campaign = self._single_level_campaign(message.level)
+            self.campaign = single_level_campaign(message.level, self._progress)
         elif message.borrowed:
             self.campaign = self._campaign_for_recorded(past.config.level)
             self.campaign.is_visiting = self.home_screen is None
@@ -536,7 +538,7 @@ class Navigator:
                 return
             await self._switch_to(PuzzleScreen(message.level))
         else:
-            campaign = self._single_level_campaign(message.level)
+            campaign = single_level_campaign(message.level, self._progress)
             if message.against is not None:
                 own = self._player_campaign.resolve_level(message.level)
                 if own is not None and own.hash == message.level.hash:
@@ -546,15 +548,11 @@ class Navigator:
                 campaign.mark_received(message.against, is_visiting=self.home_screen is None)
             await self._switch_to(await self._make_briefing(campaign))
 
-    def _single_level_campaign(self, level: Level) -> Campaign:
-        """Return a temporary campaign holding only this level, so that it replaces none of the player's."""
-        return Campaign(level, self._progress)
-
     def _campaign_for_recorded(self, level: Level) -> Campaign:
         """Select a recorded run's level in the player's campaign, or in a temporary one if they lack the level."""
         own = self._player_campaign.resolve_level(level)
         if own is None:
-            return self._single_level_campaign(level)
+            return single_level_campaign(level, self._progress)
         self._player_campaign.level = own
         return self._player_campaign
 
@@ -614,8 +612,9 @@ class Navigator:
         previous_best = campaign.results.best(campaign.key)
         run = campaign.results.best_run(campaign.key) or previous_best  # an older save may have no run
         earlier = campaign.results.tries(campaign.key)
+        scored = ScoredRun(campaign.level, result)
         achievements: tuple[Achievement, ...] = ()
-        if not (message.watched or message.left or self._borrowed or result.cause_forced):
+        if not (message.watched or message.left or self._borrowed or scored.has_chosen_cause):
             samples = None if message.played is None else message.played.race.samples
             achievements = campaign.record_result(result, samples, went_back=message.went_back)
             forget_kept_shift(self._progress, campaign.level, result.seed)
@@ -639,7 +638,7 @@ class Navigator:
         abandoned = message.played.race.rival_run if message.played else None
         opponent = campaign.opponent
         analysis = DebriefAnalysis(
-            ScoredRun(campaign.level, result), best=WinScore(run.stars, run.score) if previous_best.won else None,
+            scored, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, achievements=achievements,
             went_back=message.went_back, earlier=earlier, last_try=last_try,
             abandoned=abandoned.choices if abandoned else None,

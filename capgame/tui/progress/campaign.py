@@ -24,7 +24,7 @@ from capgame.levels.index import KEY_SEPARATOR, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.levels.placement import Placement
-from capgame.records.progress import Progress
+from capgame.records.progress import Progress, TemporaryProgress
 from capgame.strategies import STRATEGIES
 from capgame.tui.progress.courses import read_course, update_best_run, write_course
 from capgame.tui.progress.nights import NightPicker
@@ -47,6 +47,16 @@ KnobValues = Mapping[str, str]
 FIRST_LEVEL_ID = "first-cut"  # selected until the other levels have loaded
 PLANS_SAVE_KEY = "plans"  # each level's last plan
 LAST_LEVEL_SAVE_KEY = "level"  # the level played last
+
+
+def single_level_campaign(level: Level, progress: Progress, *, offer: str = "", seed: str = "") -> Campaign:
+    """Return a temporary campaign holding only this level, so that it replaces none of the player's.
+
+    Under a forced cause it neither reads nor writes their results, which belong to the causes of their seeds.
+    """
+    if level.forced is not None:
+        progress = TemporaryProgress(progress)
+    return Campaign(level, progress, offer=offer, seed=seed)
 
 
 def find_first_level(folders: Sequence[Path] = ()) -> Level:

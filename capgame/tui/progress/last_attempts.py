@@ -15,6 +15,8 @@ if TYPE_CHECKING:
     from capgame.levels.level import Level
     from capgame.levels.placement import Placement
 
+_NightKey = tuple[str, str, str]  # the level's hash, the seed and any forced cause
+
 
 @dataclass(frozen=True, slots=True)
 class Retry:
@@ -34,10 +36,10 @@ class Retry:
 
 class LastAttempts:
     def __init__(self) -> None:
-        self._plans: dict[tuple[str, str, str], Retry] = {}
-        self._seen_us: dict[tuple[str, str], int] = {}
-        self._results: dict[tuple[str, str], RunResult] = {}
-        self._designs: dict[tuple[str, str], dict[Hashable, RunResult]] = {}
+        self._plans: dict[tuple[*_NightKey, str], Retry] = {}
+        self._seen_us: dict[_NightKey, int] = {}
+        self._results: dict[_NightKey, RunResult] = {}
+        self._designs: dict[_NightKey, dict[Hashable, RunResult]] = {}
 
     def retry(
         self, level: Level, night: str, offer: str, best: RewindableRun | None = None, *, from_best: bool = False
@@ -94,5 +96,5 @@ class LastAttempts:
             self._plans[*key, offer] = Retry(moves, selected=selected, placements=placements)
 
 
-def _key(level: Level, night: str) -> tuple[str, str]:
-    return level.hash, canonical_seed(night or level.seed)
+def _key(level: Level, night: str) -> _NightKey:
+    return level.hash, canonical_seed(night or level.seed), level.forced.name if level.forced else ""
