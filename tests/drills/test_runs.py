@@ -10,11 +10,13 @@ import pytest
 import capgame
 from capgame.analyses.reruns.steps import finish
 from capgame.errors import BadInput
+from capgame.game.frontier import compute_frontier
 from capgame.game.headless import run_level
 from capgame.game.runs import ScoredRun
 from capgame.game.scenarios import drill_result
 from capgame.i18n import tr
 from capgame.levels.expectations import ClaimFailed, ClaimHeld, Expectation
+from capgame.render.report.frontier_chart import frontier_text
 from capgame.views.playback.other_causes import rerun_with_each_cause
 from capgame.views.playback.weaker_model import _run_under_weaker_model
 from tests.support.command import capgame as command
@@ -361,3 +363,10 @@ def test_a_sweep_of_one_scenario_says_that_it_left_out_the_others(tmp_path):
     for text in (tr("sweep.design-under", design="", causes="calm"), tr("sweep.try-other-causes")):
         assert text in partial
         assert text not in whole
+
+
+@pytest.mark.parametrize(("text", "is_drill"), [(NAMED_DRILL, True), (NAMED_CAUSES, False)])
+def test_the_chart_of_a_drill_says_that_it_shows_the_worst_scenario(text, is_drill):
+    level = level_of(text)
+    heading = frontier_text(level, compute_frontier(level)).splitlines()[0]
+    assert (tr("drill.worst-scenario") in heading) == is_drill

@@ -15,6 +15,9 @@ from capgame.records.progress import Progress
 from capgame.records.share_code import encode_run
 from capgame.render.pages.editor import unattended_run_view
 from capgame.tui.app.interrupted_shifts import find_kept_shift, keep_shift
+from capgame.tui.messages import GoHome
+from capgame.tui.progress import courses
+from capgame.tui.progress.last_attempts import LastAttempts
 from capgame.tui.progress.nights import NightPicker
 from capgame.views.race import Opponent
 from tests.support.drills import NAMED_CAUSES, NAMED_DRILL, SHORTHAND_DRILL, level_of
@@ -23,16 +26,16 @@ from tests.support.quotes import quote
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("cause", "counts"), [("west-down", False), ("calm", True)])
-async def test_a_won_shift_is_saved_only_under_the_cause_of_its_seed(tmp_path, cause, counts):
-    level = force_cause(level_of(NAMED_CAUSES), cause)
-    async with playing(tmp_path, size=(80, 24), level=level, analysed=False) as player:
+@pytest.mark.parametrize(("forced", "cause"), [(True, "west-down"), (True, "calm"), (False, "calm")])
+async def test_a_won_shift_is_saved_only_if_its_seed_chose_the_cause(tmp_path, forced, cause):
+    level = force_cause(level_of(NAMED_CAUSES), cause) if forced else level_of(NAMED_CAUSES)
+    async with playing(tmp_path, size=(80, 24), level=level, skip_home=True, analysed=False) as player:
         await player.press("enter")
         played = player.shift.attempt.past.choices.run(player.shift.config.level).result
         assert (played.cause, played.won) == (cause, True)
         await player.end_with(played)
-        assert (quote("drill.not-a-score", cause=cause) in player.text) != counts
-    assert Progress(tmp_path).best(level.id).won == counts
+        assert (quote("drill.not-a-score", cause=cause) in player.text) == forced
+    assert Progress(tmp_path).best(level.id).won != forced
 
 
 def test_every_attempt_at_a_drill_has_its_own_seed(tmp_path):
@@ -60,12 +63,13 @@ def test_a_shift_races_a_forced_scenario_but_never_a_whole_drill():
         assert rival.played_same_night(rival.run.loaded_level, level.seed) == races
 
 
-@pytest.mark.parametrize(("cause", "is_kept"), [("west-down", False), ("calm", True)])
-def test_an_interrupted_shift_is_kept_only_under_the_cause_of_its_seed(tmp_path, cause, is_kept):
+@pytest.mark.parametrize(("cause", "is_kept"), [("west-down", False), ("calm", False), ("", True)])
+def test_an_interrupted_shift_is_kept_only_if_its_seed_chose_the_cause(tmp_path, cause, is_kept):
     level = level_of(NAMED_CAUSES)
     progress = Progress(tmp_path)
     keep_shift(progress, RewindableRun.of(PlannedRun(level, RunChoices(cause=cause))))
     assert (find_kept_shift(progress, level) is not None) == is_kept
+    assert find_kept_shift(progress, force_cause(level, "east-down")) is None
 
 
 @pytest.mark.slow
@@ -91,3 +95,51 @@ async def test_a_pasted_drill_says_that_only_its_worst_scenario_is_played(tmp_pa
         player.app.post_message(events.Paste(code))
         await player.until(lambda: quote("rival.take-on") in player.text)
         assert tr("drill.take-on-worst", cause="east-down") in " ".join(player.text.split())
+
+
+@pytest.mark.slow
+async def test_a_forced_cause_neither_rescores_nor_races_the_saved_best_run(tmp_path, monkeypatch):
+    level = level_of(NAMED_CAUSES)
+    async with playing(tmp_path, level=level, seed="KIWI", analysed=False) as player:
+        await player.press("enter")
+        await player.until_it_is_over()
+    best = Progress(tmp_path).for_text(level).best_run(level.id)
+    assert best.stars == 3
+    monkeypatch.setattr(courses, "RULES_VERSION", courses.RULES_VERSION + 1)
+    forced = force_cause(level, "east-down")
+    async with playing(tmp_path, level=forced, seed="KIWI", skip_home=True, analysed=False) as player:
+        assert not player.app.campaign.race("KIWI").name
+    assert Progress(tmp_path).for_text(level).best_run(level.id) == best
+
+
+@pytest.mark.slow
+async def test_a_forced_cause_has_no_link_and_ends_at_the_home_screen(tmp_path):
+    level = force_cause(find_level("odd-one-out"), "street")
+    async with playing(tmp_path, level=level, skip_home=True, analysed=False) as player:
+        assert player.app.campaign.level.forced
+        assert not player.app._navigation.current_link.level
+        player.app.post_message(GoHome())
+        await player.until(lambda: player.app.campaign.level.forced is None)
+        assert player.app.campaign.resolve_level(find_level("odd-one-out")).forced is None
+
+
+def test_an_attempt_under_a_forced_cause_is_not_the_last_try_at_the_seeds_night():
+    level = level_of(NAMED_CAUSES)
+    forced = force_cause(level, "east-down")
+    result = run_level(forced).result
+    attempts = LastAttempts()
+    attempts.record(forced, result.seed, result.offer, (), level.duration_us, result)
+    assert attempts.result(forced, result.seed) is result
+    assert attempts.result(level, result.seed) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("text", "is_drill"), [(NAMED_DRILL, True), (NAMED_CAUSES, False)])
+async def test_the_what_if_limits_its_advice_to_the_scenario_of_a_drill(tmp_path, text, is_drill):
+    async with playing(tmp_path, level=force_cause(level_of(text), "east-down"), skip_home=True) as player:
+        await player.press("enter")
+        await player.until_it_is_over()
+        await player.until_analysed()
+        await player.do("what_if")
+        await player.until(lambda: quote("whatif.mistake") in player.text)
+        assert (quote("drill.this-scenario-only") in player.text) == is_drill

@@ -10,7 +10,7 @@ from capgame.game.frontier import Frontier
 from capgame.game.headless import RunChoices
 from capgame.game.placement import Design
 from capgame.game.runs import PlannedRun
-from capgame.i18n import in_level_words, tr, tr_prose
+from capgame.i18n import in_level_words, punctuate, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.render.canvas import Canvas, Rect
@@ -92,6 +92,8 @@ def _draw_chart(
     if night.placement is not None:
         key += wrap(tr("search.chart-regions", regions="-".join(night.placement.regions)), CHART_WIDTH - 2, 2)
     canvas = Canvas(CHART_WIDTH, height + max(0, len(key) - height // 6), DARK_PALETTE, mode)
+    if night.drill:
+        note = punctuate("{}, {}", tr("drill.worst-scenario"), note)
     canvas.heading(1, 0, CHART_WIDTH - 2, tr_prose(night.title).upper(), note)
     chart = Rect(1, 2, CHART_WIDTH - 2, canvas.height - 2 - len(key))
     draw_promise_chart(canvas, chart, points, ChartAxes(night.score.uptime_ppm, night.score.truth_ppm), line)

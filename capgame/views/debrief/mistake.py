@@ -24,7 +24,8 @@ def describe_mistake(run: ScoredRun, own: PlayPoint, mistake: Mistake) -> str:
         gain = tr("whatif.mistake-strategy-scores" if own.stars else "whatif.mistake-strategy-wins", result=worth)
     else:
         gain = tr("whatif.mistake-scores" if own.stars else "whatif.mistake-wins", result=worth)
-    text = join_sentences(tr("whatif.mistake", decision=decision), gain)
+    scope = tr("drill.this-scenario-only") if run.level.drill else ""
+    text = join_sentences(tr("whatif.mistake", decision=decision), gain, scope)
     return Statement(text, RivalScore(better.choices, better.score))
 
 
