@@ -91,6 +91,11 @@ class Progress:
         self._file = SaveFile(folder)
 
     @property
+    def permanent(self) -> Progress:
+        """The progress that is saved to disk, for what must outlast a `TemporaryProgress`."""
+        return self
+
+    @property
     def warning(self) -> str:
         """Why the last change could not be saved, or ""."""
         return self._file.warning
@@ -315,6 +320,10 @@ class TemporaryProgress(Progress):
         self._on_over = own._on_over
         self._real_progress = own
         self._file = InMemorySave()
+
+    @property
+    def permanent(self) -> Progress:
+        return self._real_progress.permanent
 
     def unlocked(self, level: Level, offer: str) -> bool:
         """Return whether the offer is unlocked here or in the player's real progress."""

@@ -482,7 +482,7 @@ class Campaign:
         if all(level.hash != self.level.hash for level in self.catalogue.levels):
             from capgame.playground.archive import keep_received_level
 
-            keep_received_level(self.progress, self.level)
+            keep_received_level(self.progress.permanent, self.level)
 
     @property
     def is_senders_own_level(self) -> bool:
