@@ -18,7 +18,7 @@ from capgame.game.scenarios import play_drill
 from capgame.i18n import LevelWords
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
-from capgame.levels.scenarios import force_cause, is_whole_drill
+from capgame.levels.scenarios import force_cause, is_whole_drill, without_forced_cause
 
 
 @dataclass(frozen=True)
@@ -98,14 +98,15 @@ class ScoredRun:
         return PlannedRun(self.loaded_level, choices)
 
     @property
-    def has_chosen_cause(self) -> bool:
-        """Whether it is a single night whose cause was chosen, even if the seed has that cause too."""
-        return self.loaded_level.forced is not None and not self.result.scenarios
+    def chosen_cause(self) -> str:
+        """The cause that was forced on a single night, even if its seed has that cause too; otherwise ""."""
+        forced = self.loaded_level.forced
+        return forced.name if forced and not self.result.scenarios else ""
 
     @property
     def requested(self) -> PlannedRun:
         """The run as a command or a replay states it: a whole drill with its runbook, or a night and its cause."""
-        level = replace(self.loaded_level, forced=None)
+        level = without_forced_cause(self.loaded_level)
         result = self.result
         if result.scenarios:
             return PlannedRun(level, replace(self.choices, moves=result.runbook))

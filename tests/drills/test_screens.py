@@ -10,6 +10,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.scenarios import force_cause
+from capgame.playground.archive import list_own_levels
 from capgame.playground.opening import playground_text
 from capgame.records.progress import Progress
 from capgame.records.share_code import encode_run
@@ -19,8 +20,9 @@ from capgame.tui.messages import GoHome
 from capgame.tui.progress import courses
 from capgame.tui.progress.last_attempts import LastAttempts
 from capgame.tui.progress.nights import NightPicker
+from capgame.views.debrief.view import debrief_view
 from capgame.views.race import Opponent
-from tests.support.drills import NAMED_CAUSES, NAMED_DRILL, SHORTHAND_DRILL, level_of
+from tests.support.drills import ANY_REGION, NAMED_CAUSES, NAMED_DRILL, SHORTHAND_DRILL, level_of
 from tests.support.players import playing
 from tests.support.quotes import quote
 
@@ -143,3 +145,22 @@ async def test_the_what_if_limits_its_advice_to_the_scenario_of_a_drill(tmp_path
         await player.do("what_if")
         await player.until(lambda: quote("whatif.mistake") in player.text)
         assert (quote("drill.this-scenario-only") in player.text) == is_drill
+
+
+@pytest.mark.parametrize("cause", ["fault 2/west", "fault 2/eu"])  # the seed has one of them
+def test_a_result_names_the_forced_alternative_of_one_of_several_faults(cause):
+    level = force_cause(level_of(ANY_REGION + "  - {at: 5s, for: 1s, crash: west or eu}\n"), cause)
+    assert debrief_view(ScoredRun(level, run_level(level).result)).forced_cause == cause
+
+
+@pytest.mark.slow
+async def test_a_received_drill_is_kept_once_among_the_players_levels(tmp_path):
+    level = level_of(NAMED_DRILL)
+    code = encode_run(ScoredRun.of(PlannedRun(level, RunChoices()).play()))
+    for _ in range(2):
+        async with playing(tmp_path, won=True, analysed=False) as player:
+            player.app.post_message(events.Paste(code))
+            await player.until(lambda: quote("rival.take-on") in player.text)
+            await player.press("enter")
+            await player.until(lambda: player.app.campaign.opponent is not None)
+        assert [own.hash for own in list_own_levels(Progress(tmp_path))] == [level.hash]

@@ -18,7 +18,7 @@ INTERRUPTED_SAVE_KEY = "interrupted"  # by level; null once that night has been 
 
 def keep_shift(progress: Progress, run: RewindableRun) -> None:
     level = run.config.level
-    if level.forced is not None or level.drill:  # it would resume under the cause of its seed
+    if level.forced is not None or level.drill:  # the saved entry has no cause, so it could resume under another
         return
     choices = run.choices
     entry = {

@@ -614,7 +614,7 @@ class Navigator:
         earlier = campaign.results.tries(campaign.key)
         scored = ScoredRun(campaign.level, result)
         achievements: tuple[Achievement, ...] = ()
-        if not (message.watched or message.left or self._borrowed or scored.has_chosen_cause):
+        if not (message.watched or message.left or self._borrowed or scored.chosen_cause):
             samples = None if message.played is None else message.played.race.samples
             achievements = campaign.record_result(result, samples, went_back=message.went_back)
             forget_kept_shift(self._progress, campaign.level, result.seed)

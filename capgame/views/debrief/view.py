@@ -205,7 +205,7 @@ def debrief_view(
     account = account or Account()
     end = describe_ending(run)
     outcome = TrialOutcome(result)
-    first_win = result.won and best is None and not (watched or run.has_chosen_cause)
+    first_win = result.won and best is None and not (watched or run.chosen_cause)
     offers = offer_views(run, unlocked, fresh=first_win)
     return DebriefView(
         title=tr_prose(level.title),
@@ -246,7 +246,7 @@ def debrief_view(
         achievements=achievements,
         cause=tr_prose(night_cause(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(scenario_names(level)) - 1),
-        forced_cause=result.cause if run.has_chosen_cause else "",
+        forced_cause=run.chosen_cause,
         rewound=went_back,
     )
 
