@@ -140,6 +140,11 @@ def as_announced(level: Level, seed: str) -> Level:
     return replace(as_written(level), causes=tuple(cause for cause in level.causes if cause.name in possible))
 
 
+def leaves_cause_open(level: Level, seed: str) -> bool:
+    """Return whether this night's first forecast leaves several causes possible. A drill hides nothing."""
+    return bool(level.causes) and not level.drill and len(as_announced(level, seed).causes) > 1
+
+
 def reveals_night(level: Level) -> bool:
     """Return whether the choice page's forecast may depend on the night, which must then be drawn before it."""
     made = [announcement for announcement in level.forecast if not announcement.page]

@@ -53,7 +53,7 @@ def varies_by_night(level: Level) -> bool:
 
 
 def hides_cause(level: Level) -> bool:
-    """Return whether the night's cause is for the player to find, so that a retry gets another night."""
+    """Return whether the night's cause is for the player to find, with no forecast to help."""
     return bool(level.causes) and not (level.forecast or level.drill)
 
 

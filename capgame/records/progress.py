@@ -12,12 +12,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from copy import deepcopy
 from dataclasses import dataclass, field
 from functools import reduce
 from pathlib import Path
 from typing import Any
 
+from capgame.errors import BadInput
 from capgame.game.results.schema import RunResult
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
@@ -33,6 +35,7 @@ from capgame.records.save_entries import (
     best_without_rewind,
     entry_for_text,
     fewest_moves,
+    fewest_moves_run,
     old_results,
     recent_runs,
     record_for_text,
@@ -54,6 +57,7 @@ from capgame.records.save_file import (
 )
 from capgame.records.save_merge import merge_saves
 from capgame.records.tutorial_state import is_tutorial_due
+from capgame.values.seed import canonical_seed
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +93,7 @@ class Progress:
         self.folder = folder
         self._on_over = on_over
         self._file = SaveFile(folder)
+        self._seen_nights: set[tuple[str, str]] = set()  # level hashes and seeds; never saved
 
     @property
     def permanent(self) -> Progress:
@@ -197,6 +202,19 @@ class Progress:
     def tries(self, level: str) -> tuple[RecentRun, ...]:
         """Return the level's recent runs, oldest first."""
         return recent_runs(self._levels.get(level, {}))
+
+    def mark_seen(self, level: Level, night: str) -> None:
+        """Remember, until the game closes, that some of a night was on screen. A forced cause is not the night's."""
+        if level.forced is None:
+            self._seen_nights.add((level.hash, canonical_seed(night)))
+
+    def has_seen(self, level: Level, night: str) -> bool:
+        """Return whether a night was on screen since the game started, or the save has a run of it."""
+        seed = canonical_seed(night)
+        if (level.hash, seed) in self._seen_nights:
+            return True
+        entry = self.for_text(level)._levels.get(level_key(level), {})
+        return seed in _played_nights(entry)
 
     @property
     def opened(self) -> frozenset[str]:
@@ -320,6 +338,7 @@ class TemporaryProgress(Progress):
         self._on_over = own._on_over
         self._real_progress = own
         self._file = InMemorySave()
+        self._seen_nights = own._seen_nights
 
     @property
     def permanent(self) -> Progress:
@@ -328,3 +347,16 @@ class TemporaryProgress(Progress):
     def unlocked(self, level: Level, offer: str) -> bool:
         """Return whether the offer is unlocked here or in the player's real progress."""
         return super().unlocked(level, offer) or self._real_progress.unlocked(level, offer)
+
+
+def _played_nights(entry: SaveEntry) -> list[str]:
+    """Return the canonical seeds of the runs that a level's entry still names."""
+    nights = [run.night for run in recent_runs(entry)]
+    nights += [distinction.night for distinction in read_distinctions(entry)]
+    for run in (table_at(entry, "best"), fewest_moves_run(entry) or {}):
+        nights.append(str(run.get("night") or ""))
+    seeds = []
+    for night in nights:
+        with suppress(BadInput):  # older saves have no seed
+            seeds.append(canonical_seed(night))
+    return seeds

@@ -41,9 +41,13 @@ class StartShift(Navigation):
 
 @dataclass
 class OpenBriefing(Navigation):
-    """Open the briefing of the level with this id, or of the current level if it is empty."""
+    """Open the briefing of the level with this id, or of the current level if it is empty.
+
+    `night` names the night to play; empty means the one that is requested already, or a new one.
+    """
 
     level: str = ""
+    night: str = ""
 
 
 @dataclass
@@ -71,7 +75,7 @@ class ShiftOver(Message):
     watched: bool = False
     left: bool = False
     played: PlayedRun | None = None  # for the look-back screen
-    went_back: bool = False  # the run was resumed from an earlier moment
+    went_back: bool = False  # the run was resumed from an earlier moment, or its night's cause had been seen
     moves: TimedMoves = ()  # those that were accepted or planned
     ran_plan: bool = False  # the player is waiting for the result, so their next key is meant for it
 

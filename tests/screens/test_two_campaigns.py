@@ -12,6 +12,7 @@ from capgame.records.progress import Progress
 from capgame.tui.home.manual_screen import MANUAL_PAGES, page_text
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.progress.endings import build_ending, has_ending
 from capgame.tui.progress.way_on import find_way_on
 from tests.support.command import capgame
 from tests.support.players import playing, winning_result
@@ -42,7 +43,7 @@ def test_each_campaign_unlocks_its_own_levels():
 def test_wins_lead_along_on_calls_line_to_its_ending_and_offer_every_side_level(tmp_path):
     progress = Progress(tmp_path)
     campaign = Campaign(find_level("first-cut"), progress, load_catalogue)
-    assert not campaign.has_ending
+    assert not has_ending(campaign)
     offered = []
     for number in range(1, 9):
         assert position_label(campaign.level) == str(number)
@@ -52,11 +53,11 @@ def test_wins_lead_along_on_calls_line_to_its_ending_and_offer_every_side_level(
         offered += way_on.side_levels
         campaign.select_level(way_on.next_level)
     assert len({level.id for level in offered}) == 15
-    ending = campaign.ending()
+    ending = build_ending(campaign)
     assert (len(ending.choices), ending.next_level, ending.on_call_level) == (8, "two-rooms", "")
     for level in offered:
         win(progress, level)
-    ending = campaign.ending()
+    ending = build_ending(campaign)
     assert (len(ending.choices), ending.next_level) == (23, "")
 
 

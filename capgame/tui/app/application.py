@@ -468,8 +468,12 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.post_message(GoHome())
 
     def action_copy_link(self) -> None:
+        from capgame.tui.debrief.screen import DebriefScreen
         from capgame.tui.widgets.clipboard import copy_and_notify
 
+        if isinstance(self.screen, DebriefScreen) and not self.screen.has_digest:
+            self.screen.action_share()  # that page plays the run again, and then copies its link
+            return
         try:
             copy_and_notify(self, self._navigation.current_link.at(self.platform.site))
         except BadInput as error:

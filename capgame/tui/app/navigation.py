@@ -275,7 +275,7 @@ class Navigator:
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or lesson or campaign.level.is_attack), watch=watch,
             race=None if watch else campaign.race(seed), lesson=lesson, autostart=True,
-            retry=None if watch else retry,
+            retry=None if watch else retry, hindsight=not watch and campaign.has_hindsight(seed),
         )  # fmt: skip
 
     async def follow_link(self, text: str) -> None:
@@ -351,7 +351,7 @@ class Navigator:
     def current_link(self) -> ShareLink:
         """A link to what is on screen. It points to the game's start if others could not open that.
 
-        Raises BadInput if a playground is too large for a link.
+        Raises BadInput if a playground or a run is too large for a link.
         """
         from capgame.playground.codes import encode_playground
         from capgame.records.links import ShareLink
@@ -365,6 +365,8 @@ class Navigator:
         screen = next((own for own in self._app.screen_stack if isinstance(own, PlaygroundScreen)), screen)
         if self.followed_link is not None and self.followed_link[1] in self._app.screen_stack:
             return ShareLink(code=self.followed_link[0])
+        if isinstance(screen, DebriefScreen) and screen.has_digest:
+            return ShareLink(code=screen.share_code())
         if isinstance(screen, PlaygroundScreen):
             return ShareLink(code=encode_playground(screen.workshop.stage))
         if isinstance(screen, DayScreen | NightScreen):
@@ -397,17 +399,8 @@ class Navigator:
 
     async def start_shift(self, message: StartShift) -> None:
         """Save the plan and start a shift, on a new night unless the message names one."""
-        if (shift := self.running_shift) is not None and not (self._watching or self._borrowed):
-            config, abandoned = shift.config, shift.attempt.intended_moves
-            self._attempts.record(
-                self.campaign.level,
-                config.seed,
-                config.offer.name,
-                abandoned,
-                shift.view.now,
-                placement=config.placement,
-                kept=self._kept,
-            )
+        if (shift := self.running_shift) is not None:
+            self._keep_abandoned_moves(shift)
         self._restore_interrupted_shift(self.campaign)
         offer = message.offer or self.campaign.offer
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
@@ -423,6 +416,21 @@ class Navigator:
             )
             await self._switch_to(shift)
             self._prepare_result(shift)
+
+    def _keep_abandoned_moves(self, shift: ShiftScreen) -> None:
+        """Keep the moves that the player made or planned for their next attempt at the shift's night."""
+        if self._watching or self._borrowed:
+            return
+        config = shift.config
+        self._attempts.record(
+            self.campaign.level,
+            config.seed,
+            config.offer.name,
+            shift.attempt.intended_moves,
+            shift.view.now,
+            placement=config.placement,
+            kept=self._kept,
+        )
 
     def _prepare_result(self, shift: ShiftScreen) -> None:
         """Start to work out the debrief's rows and account in the background, during the shift.
@@ -510,7 +518,13 @@ class Navigator:
             self._app.simulate_key(message.takeover.key)
 
     async def open_briefing(self, message: OpenBriefing) -> None:
+        from capgame.tui.shift.screen import ShiftScreen
+
+        if message.night and isinstance(shift := self._app.screen, ShiftScreen):
+            self._keep_abandoned_moves(shift)
         self.campaign.select_level(message.level)
+        if message.night:
+            self.campaign.request_level(self.campaign.level, "", message.night)
         await self._switch_to(await self._make_briefing(self.campaign))
 
     async def open_ending(self, _: OpenEnding) -> None:
@@ -609,6 +623,7 @@ class Navigator:
         from capgame.views.debrief.view import WinScore
 
         campaign, result = self.campaign, message.result
+        self._progress.mark_seen(campaign.level, result.seed)
         previous_best = campaign.results.best(campaign.key)
         run = campaign.results.best_run(campaign.key) or previous_best  # an older save may have no run
         earlier = campaign.results.tries(campaign.key)
@@ -654,4 +669,7 @@ class Navigator:
 
             backend = suggest_backend(ScoredRun(campaign.level, result))
         onward = find_way_on(campaign, owes_tutorial=self._owes_tutorial)
-        await self._switch_to(DebriefScreen(analysis, onward=onward, played=message.played, backend=backend))
+        hindsight = campaign.has_hindsight(result.seed)
+        await self._switch_to(
+            DebriefScreen(analysis, onward=onward, played=message.played, backend=backend, hindsight=hindsight)
+        )

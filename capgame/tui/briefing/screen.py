@@ -91,6 +91,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         bind(HINT, "hint", "plan.hint", aliases="i"),
         Binding("b", "best_plan", tr_lazy("planner.key-best"), tooltip=tr_lazy("planner.help-best"), id="plan.best"),
         Binding(f"s,{RETRY.key}", "same_night", tr_lazy("keys.the-same-night-again"), id="plan.same"),
+        Binding("a", "another_night", tr_lazy("tradeoff.another-night"), id="plan.another"),
         bind(WATCH, "watch", "plan.watch", aliases="w", tooltip=tr_lazy("keyhelp.watch")),
         bind(SHARE, "share", "plan.share", tooltip=tr_lazy("keyhelp.share-best"), show=False),
         Binding("pageup", "scroll_pages(-1)", tr_lazy("keys.page-up"), show=False, id="plan.page_up"),
@@ -179,6 +180,8 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         """Return the requested seed and the best run."""
         night, best = self.plan.briefing.night, self.plan.briefing.best
         parts: list[StyledText] = []
+        if self._is_night_seen:
+            return Span(tr("verdict.seen-night", night=night), "ok")
         if night:
             seed = tr("screens.night", night=night)
             parts.append(Span(tr("chooser.night-explained", night=seed) if self.is_wide else seed, "muted"))
@@ -191,10 +194,20 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
             parts.append(self.hint_text(*SHARE))
         return join_styled("  ", parts)
 
+    @property
+    def _is_night_seen(self) -> bool:
+        """Whether the coming night would earn only hollow stars."""
+        return self._campaign.has_hindsight(self.plan.briefing.night)
+
+    def _mark_if_hollow(self, label: str, night: str) -> str:
+        return tr("verdict.hollow-label", label=label) if self._campaign.has_hindsight(night) else label
+
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         is_designing = self.design is not None and self.page is Page.CHOICE
         if action == "design":
             return is_designing
+        if action == "another_night":
+            return self._is_night_seen
         if action == "rival_design":
             return self._rival is not None
         if action == "next_fault":
@@ -202,10 +215,12 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         return super().check_action(action, parameters)
 
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
-        if binding.id == "plan.rival":
+        if binding.id in ("plan.rival", "plan.another"):
             return super().key_hint(binding)
         if self.design is not None and self.page is Page.CHOICE:
             return self._design_hint(binding, self.design)
+        if binding.id == "plan.best" and self.page is Page.CHOICE and self._best_plan is not None:
+            return "b", self._mark_if_hollow(binding.description, self._best_plan.config.seed)
         return self._plan_hint(binding)
 
     def _design_hint(self, binding: Binding, design: DesignEditor) -> tuple[str, str] | None:
@@ -244,12 +259,12 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
                 return "↑↓ ←→" if knob_count > 1 else "←→", tr("chooser.set-key")
             case "start" if is_complete or self._product.selected:
                 return "↵", tr("keys.start" if is_complete else "chooser.next-product")
-            case "experiment" if on_choice:
+            case "experiment" if on_choice and (self.is_wide or not self._is_night_seen):
                 return "p", tr("screens.how-key")
             case "hint" if self.plan.chooser.hints:
                 return HINT
-            case "same_night" if offers_extras and self.plan.briefing.last_night:
-                return ("s", tr("game.same-night")) if hides_cause(self._campaign.level) else RETRY
+            case "same_night" if offers_extras:
+                return self._same_night_hint()
             case "watch" if offers_extras:
                 return WATCH
             case "scroll_pages(1)" if self.body.show_vertical_scrollbar and not on_choice:
@@ -257,8 +272,15 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
             case "back":
                 return "esc", tr("keys.home" if on_choice else "keys.back")
         is_plain = binding.action in ("app.help", "details" if on_choice else "page(1)")
-        offers_best = binding.action == "best_plan" and on_choice and self._best_plan is not None
-        return super().key_hint(binding) if is_plain or offers_best else None
+        return super().key_hint(binding) if is_plain else None
+
+    def _same_night_hint(self) -> tuple[str, str] | None:
+        night = self.plan.briefing.last_night
+        if not night:
+            return None
+        if hides_cause(self._campaign.level) or self._campaign.has_hindsight(night):
+            return "s", self._mark_if_hollow(tr("game.same-night"), night)
+        return RETRY
 
     @property
     def _product(self) -> ProductChoice:
@@ -391,11 +413,18 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         """Start the shift on the same night as the last attempt, or first show its forecast if that differs."""
         level, night = self._campaign.level, self.plan.briefing.last_night
         if night and reveals_night(level) and night != self.plan.briefing.night:
-            self._campaign.request_level(level, "", night)
-            self.plan.refresh()
-            self._show_page(Page.CHOICE)
+            self._show_night(night)
         elif night:
             self._start_shift(seed=night)
+
+    def action_another_night(self) -> None:
+        self._show_night("")
+
+    def _show_night(self, night: str) -> None:
+        """Show the choice for a night, or for a new one if `night` is empty."""
+        self._campaign.request_level(self._campaign.level, "", night)
+        self.plan.refresh()
+        self._show_page(Page.CHOICE)
 
     def action_watch(self) -> None:
         self._start_shift(watch=True)

@@ -57,6 +57,7 @@ class DebriefScreen(WidgetScreen):
     """The debrief of one run.
 
     `in_playground` disables the actions that need a saved level. `backend` names real servers to offer, if any.
+    With `hindsight`, the player now knows a cause that the forecast left open, so this night would earn hollow stars.
     """
 
     BINDINGS = [
@@ -124,10 +125,12 @@ class DebriefScreen(WidgetScreen):
         played: PlayedRun | None = None,
         in_playground: bool = False,
         backend: str = "",
+        hindsight: bool = False,
     ) -> None:
         super().__init__()
         self.use_words(analysis.run.level.words)
         self._played, self._backend = played, backend
+        self._hindsight = hindsight
         self._findings, self._result = analysis, analysis.result
         self._onward, self._in_playground = onward or WayOn(), in_playground
         self._selected = 0
@@ -160,6 +163,9 @@ class DebriefScreen(WidgetScreen):
         )
         self._show()
         yield from self._page.compose()
+        if self._hindsight and not self.shows_details:
+            same_night = self.hint_text("s", tr("game.same-night"))
+            yield Text(join_styled("  ", (same_night, Span(tr("verdict.hollow-on-replay"), "muted"))))
         if self._side_levels and not self.shows_details:
             titles = [tr_prose(level.title) for level in self._side_levels]
             hints = map(self.hint_text, SIDE_LEVEL_KEYS, titles, strict=False)
@@ -282,6 +288,8 @@ class DebriefScreen(WidgetScreen):
     def _second_step(self) -> str:
         """The name of the binding to suggest as the second way on: to play again, change the plan, or share the run."""
         if self._result.won and self._result.stars == 3:
+            if self._hindsight:  # another try could not earn the crown
+                return "share"
             same_night = "same_night" if self._hides_cause else "retry"
             return same_night if self._result.moves and not self._findings.trade_off.distinction else "share"
         if self._has_placement and not self._returns_to_choice:
@@ -300,7 +308,8 @@ class DebriefScreen(WidgetScreen):
 
     @property
     def _hides_cause(self) -> bool:
-        return hides_cause(self._findings.run.level)
+        """Whether a retry gets another night."""
+        return self._hindsight or hides_cause(self._findings.run.level)
 
     @property
     def _is_spoiled(self) -> bool:
@@ -333,14 +342,26 @@ class DebriefScreen(WidgetScreen):
         if self._in_playground:
             return tr("keys.build-on")
         if self._selected_offer and (play := self._selected_play):
-            return tr("result.key-play", offer=play.name)
+            return self._mark_if_hollow(tr("result.key-play", offer=play.name))
         if self._returns_to_choice:
             return self._choose_again_label
         if self._returns_to_move:
-            return tr("tradeoff.back-to-page" if self._is_spoiled else "game.same-night")
+            return self._return_label
+        if not self._result.won and self._findings.watched and self.game.campaign.requested_night:
+            return self._mark_if_hollow(tr("keys.play-it"))  # watching has not used up the request
         if not self._result.won:
             return tr("keys.play-it" if self._findings.watched else "tradeoff.another-night")
         return str(self._onward.label)
+
+    @property
+    def _return_label(self) -> str:
+        """The label for Enter after a loss with a sound plan."""
+        if self._is_spoiled:
+            return self._mark_if_hollow(tr("tradeoff.back-to-page"))
+        return tr("tradeoff.another-night" if self._hindsight else "game.same-night")
+
+    def _mark_if_hollow(self, label: str) -> str:
+        return tr("verdict.hollow-label", label=label) if self._hindsight else label
 
     @property
     def _returns_to_choice(self) -> bool:
@@ -386,7 +407,7 @@ class DebriefScreen(WidgetScreen):
             first_moves = [Moment(at, 0) for at, _ in self._played.past.moves[:1]]
             self._play_on(self._played, Takeover(min([self._played.first_page_since(0), *first_moves])))
         elif self._returns_to_move:
-            self.action_again(same_night=True)
+            self.action_again(same_night=not self._hindsight)
         elif not self._result.won:
             self.action_again()
         elif self._onward.ends_act:
@@ -404,8 +425,9 @@ class DebriefScreen(WidgetScreen):
             self.game.campaign.set_plan(play.choices.offer, other.plan_knobs)
 
     def action_choose_again(self) -> None:
-        """Stay on the night that the rows are about, to revise a design or unless the result has revealed its cause."""
-        if self._has_placement or not (self._is_spoiled or self._findings.watched):
+        """Stay on the night that the rows are about, unless the result has revealed its cause."""
+        is_worth_keeping = self._has_placement or not (self._is_spoiled or self._findings.watched)
+        if is_worth_keeping and not self._hindsight:
             self.game.campaign.request_level(self._findings.run.loaded_level, "", self._result.seed)
         self.action_brief(following=False)
 
@@ -418,7 +440,7 @@ class DebriefScreen(WidgetScreen):
         self.post_message(OpenBriefing(level_key(self._side_levels[index])))
 
     def action_retry(self) -> None:
-        """Retry as during the shift: on the same night, or on another if the cause is for the player to find."""
+        """Retry as during the shift: on the same night, or on another if its cause was not announced."""
         self.action_again(same_night=not self._hides_cause)
 
     def action_same_night(self) -> None:
@@ -559,8 +581,24 @@ class DebriefScreen(WidgetScreen):
         """Show the run's share code."""
         from capgame.tui.sharing.screens import share_screen
 
-        went_back = None if self.report.watched else self.report.rewound  # nobody played a watched run
-        self.app.push_screen(share_screen(self._findings.run, went_back))
+        self.app.push_screen(share_screen(self._findings.run, self._went_back))
+
+    @property
+    def has_digest(self) -> bool:
+        """Whether the run can be shared without being played again."""
+        return bool(self._result.digest)
+
+    def share_code(self) -> str:
+        """Return the code that the share page first shows. Raises BadInput if the run is too large for one."""
+        from capgame.levels.answers import without_answers
+        from capgame.records.share_code import encode_run
+
+        challenge = without_answers(self._findings.run.loaded_level)
+        return encode_run(ScoredRun(challenge, self._result), self._went_back)
+
+    @property
+    def _went_back(self) -> bool | None:
+        return None if self.report.watched else self.report.rewound  # nobody played a watched run
 
     def action_back(self) -> None:
         """Close the details, then drop the selection, then leave."""

@@ -14,6 +14,7 @@ from capgame.strategies.cap import CapLabel
 from capgame.tui.messages import GoHome, OpenBriefing
 from capgame.tui.preferences.keys import bind
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.progress.endings import build_ending
 from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.ending import LevelChoice
@@ -34,10 +35,10 @@ class EndingScreen(WidgetScreen):
         super().__init__()
         self.use_words(NO_WORDS)
         self._campaign = campaign
-        self._view = campaign.ending()
+        self._view = build_ending(campaign)
 
     def retranslate(self) -> None:
-        self._view = self._campaign.ending()
+        self._view = build_ending(self._campaign)
         self.repaint()
 
     def page_title(self) -> str:

@@ -18,6 +18,7 @@ from capgame.tui.home.modes import Mode, front_modes, mode_rows, other_modes
 from capgame.tui.messages import OpenBriefing, OpenEnding
 from capgame.tui.preferences.keys import SETTINGS_KEY, KeyHints, bind, key_for_label
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.progress.endings import has_ending
 from capgame.tui.widgets.scrolling import ScrollArea
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
@@ -257,7 +258,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
 
     @property
     def _has_ending(self) -> bool:
-        return self._campaign.has_ending and not self._shows_more
+        return has_ending(self._campaign) and not self._shows_more
 
     def action_achievements(self) -> None:
         from capgame.tui.home.achievements_screen import AchievementsScreen

@@ -38,7 +38,6 @@ if TYPE_CHECKING:
     from capgame.records.best_run import SavedRun, ScoreSample
     from capgame.views.briefing.chooser import ChooserView, LevelExperience
     from capgame.views.briefing.details import BriefingView
-    from capgame.views.ending import EndingView
     from capgame.views.home import AchievementView, HomeView, LevelRecord
     from capgame.views.race import Opponent, Race
 
@@ -115,7 +114,7 @@ class Campaign:
         return tuple(by_key.values())
 
     @property
-    def _known_levels(self) -> tuple[Level, ...]:
+    def known_levels(self) -> tuple[Level, ...]:
         """The levels loaded so far, which include all that were played."""
         main_only = None if "levels" in vars(self) else self._main_only
         return main_only.levels if main_only else self.levels
@@ -126,7 +125,7 @@ class Campaign:
         from capgame.levels.campaign import listed_under, pack_that_lists
 
         packs = {pack.id: pack for pack in (self._main_only or self.catalogue).packs}
-        for level in self._known_levels:
+        for level in self.known_levels:
             if listed_under(level) not in packs:
                 packs[listed_under(level)] = pack_that_lists(level)
         return tuple(packs.values())
@@ -145,7 +144,7 @@ class Campaign:
         self.level = self._find(level) or self.level
 
     def _find(self, key: str) -> Level | None:
-        levels = self._known_levels if not key or key in map(level_key, self._known_levels) else self.levels
+        levels = self.known_levels if not key or key in map(level_key, self.known_levels) else self.levels
         return next((level for level in levels if level_key(level) == key), None)
 
     def request_level(self, level: Level, offer: str, seed: str) -> None:
@@ -159,6 +158,15 @@ class Campaign:
     def current_night(self) -> str:
         """The requested night, or else that of the last attempt; empty if there is neither."""
         return self._nights.requested(self.level) or self._nights.last(self.level)
+
+    def has_hindsight(self, night: str) -> bool:
+        """Return whether the player has seen a cause that this night's forecast leaves open. Its stars are hollow."""
+        return self._nights.has_hindsight(self.level, night)
+
+    @property
+    def requested_night(self) -> str:
+        """The night of the next attempt; empty if it is yet to be drawn."""
+        return self._nights.requested(self.level)
 
     def resolve_level(self, level: Level) -> Level | None:
         """Return the player's version of a recorded run's level, or None if they lack it.
@@ -292,7 +300,7 @@ class Campaign:
     @property
     def best_run(self) -> SavedRun | None:
         """The level's best run, if enough of it was saved to replay it."""
-        return _saved_best_run(self.progress, self.level)
+        return saved_best_run(self.progress, self.level)
 
     @property
     def best_plan(self) -> RewindableRun | None:
@@ -330,27 +338,28 @@ class Campaign:
         return [offer.name for offer in self.level.offers if self.progress.unlocked(self.level, offer.name)]
 
     @property
-    def _records(self) -> dict[str, LevelRecord]:
-        return _level_records(self.progress, self._known_levels)
+    def records(self) -> dict[str, LevelRecord]:
+        """The record of each level that has been played, by key."""
+        return _level_records(self.progress, self.known_levels)
 
     @property
-    def _campaign_progress(self) -> CampaignRecord:
+    def career(self) -> CampaignRecord:
         """The progress that decides which levels are unlocked and where to continue."""
         from capgame.levels.campaign import CampaignRecord
 
-        bests = {key: self.progress.best(key) for key in map(level_key, self._known_levels)}
+        bests = {key: self.progress.best(key) for key in map(level_key, self.known_levels)}
         last = self.progress.chosen(LAST_LEVEL_SAVE_KEY)
         stars = {name: best.stars for name, best in bests.items() if best.played}
         open_packs = {pack.id for pack in self.packs if not pack.sequential}
         opened = self.progress.opened | {
-            level_key(level) for level in self._known_levels if level.campaign in open_packs
+            level_key(level) for level in self.known_levels if level.campaign in open_packs
         }
         return CampaignRecord(stars, opened, last if isinstance(last, str) else "")
 
-    def _levels_in(self, campaign: str) -> tuple[Level, ...]:
+    def levels_in(self, campaign: str) -> tuple[Level, ...]:
         from capgame.levels.campaign import listed_under
 
-        levels = self._known_levels if campaign == MAIN_CAMPAIGN else self.levels
+        levels = self.known_levels if campaign == MAIN_CAMPAIGN else self.levels
         return tuple(level for level in levels if listed_under(level) == campaign)
 
     @property
@@ -368,20 +377,20 @@ class Campaign:
         """
         from capgame.levels.campaign import OWN_LEVELS, level_to_resume, listed_under
 
-        career = self._campaign_progress
+        career = self.career
         if not campaign:
             own_packs = (pack.id for pack in self.packs if not pack.shipped and pack.id != OWN_LEVELS)
             first = next(own_packs, MAIN_CAMPAIGN)
-            tried_first = any(level_key(level) in career.stars for level in self._levels_in(first))
+            tried_first = any(level_key(level) in career.stars for level in self.levels_in(first))
             last = self._find(career.last)
             campaign = listed_under(last) if last and tried_first else first
-        self.level = level_to_resume(self._levels_in(campaign) or self.levels, career)
+        self.level = level_to_resume(self.levels_in(campaign) or self.levels, career)
 
     def achievements(self) -> tuple[AchievementView, ...]:
         """Return all achievements, with the levels in which they were earned."""
         from capgame.views.home import achievement_views
 
-        titles = {level_key(level): tr_prose(level.title) for level in self._known_levels}
+        titles = {level_key(level): tr_prose(level.title) for level in self.known_levels}
         return achievement_views(
             {achievement: titles.get(level, level) for achievement, level in self.progress.achievements.items()}
         )
@@ -409,7 +418,7 @@ class Campaign:
         level, best = self.level, self.progress.best(self.key)
         won_with = (offer.name for offer in level.offers if self.progress.best(self.key, offer.name).won)
         acts: dict[int, tuple[int, ...]] = {}
-        for candidate in self._levels_in(ON_CALL_CAMPAIGN):
+        for candidate in self.levels_in(ON_CALL_CAMPAIGN):
             if candidate.shipped:
                 acts[candidate.act] = (*acts.get(candidate.act, ()), self.progress.best(candidate.id).stars)
         tries = self.progress.tries(self.key)
@@ -424,7 +433,7 @@ class Campaign:
         from capgame.views.home import home_view, suggest_next_level
         from capgame.week import find_record_to_resume, this_week
 
-        levels, records, career = self._levels_in(self.current_list), self._records, self._campaign_progress
+        levels, records, career = self.levels_in(self.current_list), self.records, self.career
         home, achievements = home_view(levels, records, career, chosen=self.key, packs=self.packs), self.achievements()
         week = find_record_to_resume(self.progress, this_week())
         done = sum(achievement.done for achievement in achievements)
@@ -496,7 +505,7 @@ class Campaign:
 
     @property
     def _played_levels(self) -> list[Level]:
-        return [level for level in self._known_levels if self.progress.best(level_key(level)).played]
+        return [level for level in self.known_levels if self.progress.best(level_key(level)).played]
 
     @property
     def new_details(self) -> frozenset[str]:
@@ -518,83 +527,20 @@ class Campaign:
             return frozenset()
         return frozenset(novelty.name for novelty in self._introduced if novelty.sort.value in {"move", "knob"})
 
-    @property
-    def _ending_levels(self) -> list[Level]:
-        from capgame.levels.campaign import levels_in_ending
-
-        return levels_in_ending(self.level, self._known_levels)
-
-    @property
-    def has_ending(self) -> bool:
-        """Whether the selected level has an ending in which something is won."""
-        return any(self.progress.best(level.id).stars for level in self._ending_levels)
-
-    @property
-    def ends_act(self) -> bool:
-        """Whether the selected level is the last of the main line before an ending."""
-        from capgame.levels.campaign import levels_in_ending, main_line
-
-        line = main_line(levels_in_ending(self.level, self.catalogue.levels))
-        return bool(line) and line[-1].id == self.level.id
-
-    def ending(self) -> EndingView:
-        """Return the selected level's ending. It leads to the next act, or to what is left of On Call.
-
-        The ending after the finale sums up the whole main line.
-        """
-        from capgame.levels.campaign import FIRST_HARD_ACT, is_main_level, level_to_resume, main_line
-        from capgame.views.ending import ending_view
-
-        career = self._campaign_progress
-        is_finale = self._has_reached_finale
-        if is_finale:
-            played = main_line(self._levels_in(MAIN_CAMPAIGN))
-        else:
-            played = [level for level in self._ending_levels if not level.branch or level.id in career.stars]
-        runs = {level_key(level): run.choices for level in played if (run := _saved_best_run(self.progress, level))}
-        following = self._level_after_act()
-        precedes_hard_act = is_main_level(self.level) and self.level.act == FIRST_HARD_ACT - 1
-        others = self._levels_in(ON_CALL_CAMPAIGN) if precedes_hard_act else ()
-        on_call = level_to_resume(others, career) if others else None
-        return ending_view(played, self._records, runs, following, on_call, is_finale=is_finale)
-
-    @property
-    def _has_reached_finale(self) -> bool:
-        """Whether the selected level is in the main campaign's last act, and that act's last level is won."""
-        from capgame.levels.campaign import is_main_level, main_line
-
-        if not is_main_level(self.level):
-            return False
-        finale = main_line(self._levels_in(MAIN_CAMPAIGN))[-1]
-        return self.level.act == finale.act and bool(self._campaign_progress.stars.get(level_key(finale)))
-
-    def _level_after_act(self) -> Level | None:
-        """Return the level to continue with in a later act or in On Call; None if it is locked or none is left."""
-        from capgame.levels.campaign import level_to_resume, main_line, required_level
-
-        career = self._campaign_progress
-        if self.level.campaign == ON_CALL_CAMPAIGN:
-            resumed = level_to_resume(self._levels_in(ON_CALL_CAMPAIGN), career)
-            return None if career.stars.get(level_key(resumed)) else resumed
-        line = main_line(self._levels_in(MAIN_CAMPAIGN))
-        later = [level for level in line if level.act > self.level.act] or self._levels_in(ON_CALL_CAMPAIGN)
-        following = level_to_resume(later, career) if later else None
-        return None if following is None or required_level(following, self.levels, career) else following
-
     def side_levels(self) -> list[Level]:
         """Return the side levels to offer after the selected level."""
         from capgame.levels.campaign import side_levels_to_offer
 
-        return side_levels_to_offer(self.level, self._levels_in(self.current_list), self._campaign_progress)
+        return side_levels_to_offer(self.level, self.levels_in(self.current_list), self.career)
 
     def next_level(self) -> Level | None:
         """Return the level of the main line to go on with, if it is unlocked."""
         from capgame.levels.campaign import next_level
 
-        return next_level(self._levels_in(self.current_list), self._campaign_progress, self.key)
+        return next_level(self.levels_in(self.current_list), self.career, self.key)
 
 
-def _saved_best_run(progress: Progress, level: Level) -> SavedRun | None:
+def saved_best_run(progress: Progress, level: Level) -> SavedRun | None:
     """Return the saved replay data if it matches the best run; an older version may have played that run."""
     from capgame.records.best_run import parse_saved_run
 
@@ -626,7 +572,7 @@ def _level_records(progress: Progress, levels: Iterable[Level]) -> dict[str, Lev
             night=run.night,
             won_with=tuple(offer.name for offer in level.offers if results.best(key, offer.name).won),
             fewest_moves=None if is_earlier else results.fewest(key),
-            is_replayable=_saved_best_run(progress, level) is not None,
+            is_replayable=saved_best_run(progress, level) is not None,
             hollow_stars=results.hollow(key),
             best_without_rewind=results.best_in_one_go(key),
             distinction=next(iter(progress.for_text(level).distinctions(key)), None),

@@ -74,8 +74,10 @@ def _has_current_rules(course: dict[str, Any]) -> bool:
 
 async def _replay(saved: SavedRun, level: Level) -> RunResult | None:
     """Use a thread and not a job: a lost worker would look like a run that doesn't belong to this text."""
+    from capgame.game.runs import PlannedRun  # imported late: it needs the simulator
+
     try:
-        run = await run_in_thread(saved.choices.run, level, traced=False)
+        run = await run_in_thread(PlannedRun(level, saved.choices).play, traced=False)
     except Exception:  # the level may no longer have its strategy or nodes, and a user's strategy may raise anything
         return None
     return run.result

@@ -9,6 +9,8 @@ Rules:
 4. An attack always uses the night that it was made for, and a drill its own seed.
 5. The choice page shows the night's limits and forecast, so that night is reserved as the page opens. Its shift ends
    the reservation, even a watched one, whose result reveals the night.
+6. A night that the player has seen gives them hindsight, if its first forecast leaves its cause open. Such a night
+   earns only hollow stars, so it is not dealt again.
 """
 
 from __future__ import annotations
@@ -17,6 +19,7 @@ import os
 import zlib
 
 from capgame.levels.checked_nights import checked_nights
+from capgame.levels.forecast import as_announced, leaves_cause_open
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed
@@ -39,10 +42,17 @@ class NightPicker:
         self._tried: dict[str, list[str]] = {}  # by level key, since the game started
 
     def request(self, level: Level, night: str) -> None:
+        """Ask for a night for the next attempt. An empty one withdraws the request."""
         self._requested[level_key(level)] = night
 
     def allows(self, night: str) -> bool:  # noqa: ARG002 (any)
         return True
+
+    def has_hindsight(self, level: Level, night: str) -> bool:
+        """Return whether the player may know a cause that the night's first forecast leaves open."""
+        if not night or not level.causes or level.forced is not None:
+            return False
+        return self._progress.has_seen(level, night) and leaves_cause_open(level, night)
 
     def requested(self, level: Level) -> str:
         """Return the requested or reserved night if it has not been played yet, else ""."""
@@ -88,11 +98,13 @@ class NightPicker:
         if self._is_first or self._is_untested(level):
             self._next_number()  # marks the first night as drawn
             return level.seed
-        if checked := [night for night in checked_nights(level) if self._has_fresh_cause(level, night)]:
-            return self._deal(level, checked)
+        unseen = [night for night in checked_nights(level) if not self.has_hindsight(level, night)]
+        if unseen:
+            fresh = [night for night in unseen if self._has_fresh_cause(level, night)]
+            return self._deal(level, fresh or unseen)
         while True:
             night = pronounceable_seed(self._next_number())
-            if self._has_fresh_cause(level, night):
+            if self._has_fresh_cause(level, night) and not self.has_hindsight(level, night):
                 return night
 
     def _deal(self, level: Level, nights: list[str]) -> str:
@@ -113,17 +125,22 @@ class NightPicker:
 
     def _has_fresh_cause(self, level: Level, night: str) -> bool:
         """Return whether the night's hidden cause, if the level has any, differs from those of recent attempts."""
-        return not level.causes or cause_for_seed(level, night).name not in self._stale_causes(level)
+        return not level.causes or cause_for_seed(level, night).name not in self._stale_causes(level, night)
 
-    def _stale_causes(self, level: Level) -> list[str]:
+    def _stale_causes(self, level: Level, night: str) -> list[str]:
         """Return the causes of recent attempts, which the player could solve from memory.
 
-        At least two causes always remain, so that the cause cannot be found by elimination.
+        Of the causes that the night's first forecast leaves open, at least two remain, so that the cause cannot be
+        found by elimination.
         """
-        tried = reversed(self._tried.get(level_key(level), [])) if level.causes else ()
-        return list(dict.fromkeys(cause_for_seed(level, night).name for night in tried))[
-            : max(0, len(level.causes) - 2)
-        ]
+        tried = self._tried.get(level_key(level), [])
+        if not tried:
+            return []
+        causes = as_announced(level, night).causes if leaves_cause_open(level, night) else level.causes
+        candidates = [cause.name for cause in causes]
+        recent = dict.fromkeys(cause_for_seed(level, seed).name for seed in reversed(tried))
+        stale = [name for name in recent if name in candidates]
+        return stale[: max(0, len(candidates) - 2)]
 
 
 class FixedNightPicker(NightPicker):
@@ -137,6 +154,9 @@ class FixedNightPicker(NightPicker):
 
     def allows(self, night: str) -> bool:
         return night == self._seed
+
+    def has_hindsight(self, level: Level, night: str) -> bool:  # noqa: ARG002 (there is no other night to play)
+        return False
 
     def requested(self, level: Level) -> str:  # noqa: ARG002 (there is one)
         return self._seed

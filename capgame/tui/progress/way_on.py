@@ -8,6 +8,7 @@ from capgame.i18n import tr_lazy
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.progress.endings import ends_act
 
 _HOME_LABEL = tr_lazy("game.what-is-left")
 
@@ -26,8 +27,9 @@ def find_way_on(campaign: Campaign, *, owes_tutorial: bool) -> WayOn:
     if campaign.is_visiting:
         return WayOn(tr_lazy("result.key-tutorial" if owes_tutorial else "keys.home"))
     following, label = campaign.next_level(), _HOME_LABEL
-    if campaign.ends_act:
+    is_last = ends_act(campaign)
+    if is_last:
         label = tr_lazy("ending.key")
     elif following is not None:
         label = tr_lazy("result.key-main-line" if campaign.level.branch else "keys.next-level")
-    return WayOn(label, level_key(following) if following else "", campaign.ends_act, tuple(campaign.side_levels()))
+    return WayOn(label, level_key(following) if following else "", is_last, tuple(campaign.side_levels()))

@@ -131,6 +131,7 @@ def _played_run(replay: Replay, options: PlayerOptions, result: RunResult | None
 def open_replay(screen: CodeScreen, replay: Replay, view: CodeView, *, autoplay: bool = False) -> None:
     """Open the look-back screen on a replay, playing it at once if `autoplay` is set."""
     played = _played_run(replay, screen.game.options, view.result)
+    screen.game.progress.mark_seen(played.past.config.level, played.past.config.seed)
     past = played.look_back_screen(screen.game, 0)
     past.is_replay, past.verified = True, view.state is CodeState.VERIFIED
 

@@ -14,6 +14,7 @@ from capgame.views.shift.view import ShiftView
 DEBRIEF_KEY = ("↵", tr_lazy("whatif.to-debrief"))
 LOOK_BACK_KEY = ("←", tr_lazy("keys.go-back"))
 TRAILING_KEYS = (HELP_KEY, ("esc", tr_lazy("keys.leave")))
+REDESIGN_KEYS = (HELP_KEY, ("esc", tr_lazy("placement.key-redesign")))
 IDLE_KEYS = (("space", tr_lazy("keys.pause")), ("-+", tr_lazy("keys.speed")), INSPECT, *TRAILING_KEYS)
 LOST_KEYS = (DEBRIEF_KEY, LOOK_BACK_KEY, RETRY, *TRAILING_KEYS)
 PICKING_KEYS = (
@@ -69,7 +70,7 @@ def with_plan_keys(keys: KeyHints, plan: PlanView) -> KeyHints:
     if not plan.has_moves:
         return keys
     plan_keys = RUN_PLAN, keys[0], ("↑↓", tr_lazy("planner.key-edit")), CLEAR_PLAN
-    return *plan_keys, *(key for key in keys if key in TRAILING_KEYS)
+    return *plan_keys, *(key for key in keys if key in (*TRAILING_KEYS, *REDESIGN_KEYS))
 
 
 def picking_keys(picking: MoveDraft | None) -> tuple[tuple[str, str], ...]:

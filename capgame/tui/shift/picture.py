@@ -35,6 +35,7 @@ from capgame.tui.shift.footer_keys import (
     LATER_KEY,
     LEAVING_KEYS,
     LOST_KEYS,
+    REDESIGN_KEYS,
     TIME_KEYS,
     TRAILING_KEYS,
     TYPING_KEYS,
@@ -59,6 +60,7 @@ from capgame.tui.textual_internals.common import begin_direct_update
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.values.units import format_duration
+from capgame.views.shift.decisions import can_redesign
 from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
 PART_NAMES = ("top", "map", "side", "headline", "table", "strip", "timeline", "moves", "command", "keys", "small")
@@ -241,7 +243,8 @@ class ShiftPicture:
         if cannot_be_won(view):
             return LOST_KEYS
         hint = (HINT,) if session.level.hints else ()
-        return keys[0], *pace_keys(session, view), *hint, *TRAILING_KEYS
+        trailing = REDESIGN_KEYS if can_redesign(session) else TRAILING_KEYS
+        return keys[0], *pace_keys(session, view), *hint, *trailing
 
     def _keys(self, input_state: InputState, state: ShiftScreenState, *, running: bool) -> tuple[tuple[str, str], ...]:
         """Return the default key hints of the input mode."""

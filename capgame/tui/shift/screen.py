@@ -73,6 +73,7 @@ from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import SECOND_US
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.race import Race
+from capgame.views.shift.decisions import can_redesign
 from capgame.views.shift.view import ShiftView
 
 WATCHING_NOTE = tr_lazy("game.only-watching")
@@ -122,6 +123,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         lesson: Advice from the previous attempt's debrief.
         retry: The plan from earlier attempts at this night, and how far they got.
         autostart: Start the clock at once, unless there is something to plan first.
+        hindsight: The player has seen the night's cause, so the stars are hollow as after a rewind.
     """
 
     MOUSE_HELP = tr_lazy("keyhelp.click")
@@ -201,6 +203,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self, level: Level, offer: str = "", *, knobs: Mapping[str, str] | None = None, seed: str = "",
         coach: bool = False, watch: bool = False, running: bool = False, race: Race | None = None,
         start: ResumePoint | None = None, lesson: str = "", retry: Retry | None = None, autostart: bool = False,
+        hindsight: bool = False,
     ) -> None:  # fmt: skip
         super().__init__()
         self.use_words(level.words)
@@ -212,6 +215,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self._watch = watch
         self._starts_running = running or watch
         self._autostart = autostart
+        self._hindsight = hindsight
         self._drag = MarkerDrag()
         self._hints = HintSequence(level.hints)
         self._state = ShiftScreenState(watching=watch, coach=coach, lesson=lesson)
@@ -295,6 +299,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         await self.live.wait_idle()
         if self._watch:
             self.move_input.set_note(WATCHING_NOTE)
+        elif self._hindsight:
+            self.move_input.set_note(tr("verdict.hollow-with-hindsight"))
         planner = self.move_input.planner
         if self._starts_running or (self._autostart and not (planner and planner.has_something_to_plan)):
             self.attempt.set_running(True)
@@ -325,6 +331,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         was_running = self.live.running
         projection_us = self._live_view.next_projection_time(self.live.session)
         await self.attempt.frame(real_us, projection_us)
+        if self.live.session.now:
+            self.game.progress.mark_seen(self.config.level, self.config.seed)
         if self.live.busy:
             return
 
@@ -359,7 +367,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 watched=self._watch,
                 left=self.live.session.now < self.live.session.duration,
                 played=PlayedRun.from_attempt(self.game, self.attempt, self._live_view),
-                went_back=self._start is not None or self._live_view.race is not self._race,
+                went_back=self._hindsight or self._start is not None or self._live_view.race is not self._race,
                 moves=self.attempt.intended_moves,
                 ran_plan=self.live.runs_plan,
             )
@@ -600,9 +608,10 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             self.restart()
 
     def restart(self) -> None:
-        """Try the night again with the same plan, or another night if its cause is for the player to find."""
-        level = self.config.level
-        self._end(StartShift(self._offer, seed="" if hides_cause(level) else self.config.seed))
+        """Try the night again with the same plan, or another night if this one's cause is not announced."""
+        night = self.config.seed
+        needs_new_night = hides_cause(self.config.level) or self.game.campaign.has_hindsight(night)
+        self._end(StartShift(self._offer, seed="" if needs_new_night else night))
 
     def action_details(self) -> None:
         """Switch between showing every detail and only those that the level lists."""
@@ -642,7 +651,10 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.repaint()
 
     async def action_back(self) -> None:
-        """Cancel the banner, or else the input, or else the focus. With nothing to cancel, ask whether to leave."""
+        """Cancel the banner, or else the input, or else the focus. With nothing to cancel, ask whether to leave.
+
+        A shift that has not begun goes back to its design, if it has one.
+        """
         if self._watch:
             self._end(OpenBriefing())
             return
@@ -657,6 +669,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 return
         elif not self._state.clear_focus():
             if await self._undo_tentative_rewind():
+                return
+            if self._state.offers_help and can_redesign(self.live.session):
+                self._end(OpenBriefing(night=self.config.seed))
                 return
             self.move_input.state.ask_to_leave()
         self.move_input.update_hold()

@@ -35,6 +35,11 @@ def no_decision_left(session: Session) -> bool:
     return not any(_can_still_use(session, verb) for verb in session.legal_moves.verbs)
 
 
+def can_redesign(session: Session) -> bool:
+    """Return whether the player placed the machines, and the clock has yet to start."""
+    return session.level.placement is not None and not session.now
+
+
 def is_only_watching(session: Session) -> bool:
     """Return whether no decision is left, and the first page has rung: until then the player is reading the map."""
     return all(page.at <= session.now for page in session.pages[:1]) and no_decision_left(session)
