@@ -5,6 +5,7 @@
 3. A side level unlocks together with the level that it builds on, and itself unlocks nothing.
 4. A level that was played, or was unlocked in an earlier release, stays unlocked even if it has moved.
 5. A user's level outside any pack is always unlocked. So is every level of a pack that is not `sequential`.
+6. Winning the main campaign's last level unlocks On Call up to the start of its second topic.
 """
 
 from __future__ import annotations
@@ -130,6 +131,23 @@ class CampaignRecord:
     last: str = ""  # key of the level played last
 
 
+def on_call_head_start(levels: Sequence[Level], stars: Mapping[str, int]) -> list[Level]:
+    """Return the levels of On Call that the main campaign unlocks; empty until its last level is won.
+
+    They are those of On Call's first topic, which repeats what the player knows, and then the first of the next.
+    """
+    main = main_line(levels_in_campaign(levels, MAIN_CAMPAIGN))
+    if not main or not stars.get(level_key(main[-1])):
+        return []
+    on_call = [level for level in main_line(levels_in_campaign(levels, ON_CALL_CAMPAIGN)) if has_place(level)]
+    unlocked = []
+    for level in on_call:
+        unlocked.append(level)
+        if level.act != on_call[0].act:
+            break
+    return unlocked
+
+
 def required_level(level: Level, levels: Sequence[Level], past: CampaignRecord) -> Level | None:
     """Return the level that must be won to unlock `level`, or None if it is unlocked. `levels` is in campaign order."""
     if not is_in_pack(level) or level_key(level) in past.stars or level_key(level) in past.opened:
@@ -174,7 +192,9 @@ def level_to_resume(levels: Sequence[Level], past: CampaignRecord) -> Level:
     if sides and is_main_level(last) and not last.branch:
         candidates = list(main_line(levels))
     elif sides and is_in_pack(last):
-        candidates = [*main_line(levels), *sides]
+        line = main_line(levels)
+        onward = [level for level in line if level.number >= _map_position(last)[1]]  # earlier ones may be skipped
+        candidates = [*onward, *line, *sides]
     else:
         candidates = [*levels[last_index:], *levels[:last_index]]
     return next(_left_to_win(candidates, levels, past), last)

@@ -345,7 +345,7 @@ class Campaign:
     @property
     def career(self) -> CampaignRecord:
         """The progress that decides which levels are unlocked and where to continue."""
-        from capgame.levels.campaign import CampaignRecord
+        from capgame.levels.campaign import CampaignRecord, on_call_head_start
 
         bests = {key: self.progress.best(key) for key in map(level_key, self.known_levels)}
         last = self.progress.chosen(LAST_LEVEL_SAVE_KEY)
@@ -354,6 +354,7 @@ class Campaign:
         opened = self.progress.opened | {
             level_key(level) for level in self.known_levels if level.campaign in open_packs
         }
+        opened |= {level_key(level) for level in on_call_head_start(self.known_levels, stars)}
         return CampaignRecord(stars, opened, last if isinstance(last, str) else "")
 
     def levels_in(self, campaign: str) -> tuple[Level, ...]:
