@@ -205,6 +205,22 @@ def test_lease_reads_under_drift_lose_the_cp_label_even_if_stale_reads_are_allow
     assert run_label(run.config, run.result) is expected
 
 
+@pytest.mark.parametrize(
+    ("r", "w", "arithmetic", "reason"),
+    [
+        (2, 2, "2 + 2 > 3", "write back"),
+        (1, 3, "1 + 3 > 3", "write back"),
+        (3, 1, "3 + 1 > 3", "out of order"),
+        (1, 2, "1 + 2 ≤ 3", "can be stale"),
+    ],
+)
+def test_a_quorum_card_says_why_its_values_are_not_cp(r, w, arithmetic, reason):
+    card = strategy_card(configure_run(level_with(f"is: quorum, r: {r}, w: {w}, sloppy: off", REGISTER)))
+    assert card.label is NEITHER
+    assert arithmetic in card.description.partition
+    assert reason in card.description.partition
+
+
 def card_of(name, offer):
     return strategy_card(configure_run(find_level(name), offer=offer))
 

@@ -180,9 +180,7 @@ def _describe_quorum(context: _OfferContext) -> StrategyDescription:
     elif sloppy:
         partition = tr("cards.sloppy-cut", r=r, w=w)
     else:
-        partition = join_sentences(
-            tr("cards.strict-cut", n=n, r=r, w=w), tr("cards.overlap" if r + w > n else "cards.no-overlap")
-        )
+        partition = join_sentences(tr("cards.strict-cut", n=n, r=r, w=w), _describe_overlap(n, r, w))
     if siblings:
         partition = join_sentences(partition, tr(context.workload.words.siblings))
     elif sloppy or 2 * w <= n:
@@ -201,6 +199,14 @@ def _describe_quorum(context: _OfferContext) -> StrategyDescription:
         handoff = knob_in_words(context.config, "handoff-every", knobs["handoff-every"])
         summary = join_sentences(summary, as_sentence(handoff))
     return StrategyDescription(summary, partition, tr("cards.quorum", n=n, r=r, w=w), systems)
+
+
+def _describe_overlap(n: int, r: int, w: int) -> str:
+    """Say what these quorums guarantee, and why that is less than CP."""
+    if r + w <= n:
+        return tr("cards.no-overlap", n=n, r=r, w=w)
+    shortfall = tr("cards.no-write-order" if r == n else "cards.no-write-back")  # reads of all replicas can't disagree
+    return join_sentences(tr("cards.overlap", n=n, r=r, w=w), shortfall)
 
 
 def _describe_crdt(context: _OfferContext) -> StrategyDescription:
