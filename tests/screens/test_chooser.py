@@ -175,6 +175,12 @@ async def test_a_contract_leaves_the_limit_on_other_wrong_answers_in_view(tmp_pa
         assert re.search(r"no lost writes; others: max \d+", player.text)
 
 
+async def test_a_contract_against_the_only_possible_harm_is_the_whole_limit(tmp_path):
+    async with briefed(tmp_path, find_level("sold-out"), size=(120, 40)) as player:
+        assert "no oversell" in player.text
+        assert "max 0" not in player.text
+
+
 @pytest.mark.parametrize("size", [(80, 24), (200, 55)], ids=["one line each", "full map"])
 async def test_the_map_shows_the_quorum_and_follows_its_setting(tmp_path, size):
     async with briefed(tmp_path, find_level("man-overboard"), size=size) as player:

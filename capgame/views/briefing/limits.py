@@ -38,9 +38,12 @@ def limits_view(level: Level, product: int, budgets: Sequence[tuple[Decimal, Dec
     wordings: tuple[str, ...] = (limit,)
     if names := [tr_term(name.replace("-", " ")) for name in part.level.score.contracts]:
         contracts = join_names(names)
-        wordings = (tr("chooser.beside-contracts", contracts=contracts, limit=limit),)
-        if is_apart_from_contracts(usages[0].unit):
-            wordings += (tr("display.both", first=limit, second=contracts),)
+        unit = usages[0].unit
+        wordings = ()
+        if unit is None or not unit.is_forbidden:  # otherwise the limit is the contract itself
+            wordings += (tr("chooser.beside-contracts", contracts=contracts, limit=limit),)
+            if is_apart_from_contracts(unit):
+                wordings += (tr("display.both", first=limit, second=contracts),)
         wordings += (contracts,)
         if len(names) > 1:
             wordings += (join_names(names, ""),)
