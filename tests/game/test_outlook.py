@@ -194,6 +194,35 @@ def test_a_free_undo_is_assumed_until_the_heal_and_not_at_it(move, undo):
     assert spent(forgotten) == headless(hall(), made)
 
 
+@pytest.mark.parametrize(
+    ("later", "budget", "assumed"),
+    [
+        ("cut: door | web", 2, ["6.5s route door home"]),
+        ("crash: n2", 2, ["6.5s route door home"]),
+        ("crash: n3", 2, []),
+        ("crash: n1 n2", 2, []),
+        ("cut: door | web", 1, []),
+    ],
+    ids=["cut off", "down", "another node", "home too", "unaffordable"],
+)
+def test_a_detour_is_assumed_to_end_before_a_fault_that_hits_it(later, budget, assumed):
+    text = hall(f"{{at: 2s, for: 4s, slow: n1, factor: 150}}, {{at: 9s, for: 5s, {later}}}", budget=budget).source
+    level = load_text(text.replace("allow: [", "allow: [route, "))
+    answer = outlook(level, 1, "route door n2")
+    assert clean_up(answer) == assumed
+    assert spent(answer) == headless(level, ["1s route door n2", *assumed])
+
+
+@pytest.mark.slow
+def test_a_route_round_the_spray_gains_although_the_storm_returns():
+    level = find_level("storm-warning")
+    config = RunChoices("r3-w3", "RAMI7", (("place", "north:2 town:1 south:2"),)).config(level)
+    moves = None, parse_immediate_move("route town n1")
+    idle, routed = (finish(play_outlook(OutlookQuery(config, (), 14 * S, 0, move))) for move in moves)
+    assert clean_up(routed) == ["37.5s route town home"]
+    assert routed.products[0].failed < idle.products[0].failed - 30
+
+
 def test_the_clean_up_waits_for_the_last_of_overlapping_cuts():
     level = hall(CUT + ", {at: 10s, for: 5s, cut: n3 | *}")
     assert clean_up(outlook(level, 3, "freeze n1")) == ["15.5s thaw n1"]

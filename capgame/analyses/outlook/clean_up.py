@@ -7,7 +7,8 @@ makes the routine moves for the player:
 2. The updates that a change of primary discarded are applied again (a *replay*: `reconcile all replay`), unless they
    are ticket sales and no seat is left for any of them. If the player can't afford both a replay and a refund, sales
    are replayed only if that saves more than refunding them would.
-3. After the last heal, the sales that are still discarded or will find no seat are refunded, if leaving them would
+3. A routed group is sent home if, before the next heal, a fault would take its node from it and spare its home.
+4. After the last heal, the sales that are still discarded or will find no seat are refunded, if leaving them would
    cost more or break a contract.
 
 The moves go through the console, which refuses what the level doesn't allow or the player can't afford.
@@ -17,7 +18,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
-from itertools import chain
+from itertools import chain, pairwise
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
@@ -26,10 +27,12 @@ from capgame.game.refunds import RefundableSale, refundable_tickets, refunding_n
 from capgame.game.scoring.budgets import ZERO, lookup_amount
 from capgame.game.service import Service
 from capgame.game.session import Session
+from capgame.sim.cluster import client_endpoint
 from capgame.sim.moves import VERBS, Move, MoveKind, Verb
 from capgame.sim.moves.undo import undoing_move
-from capgame.sim.moves.verbs import ALL_KEYS, NodeDuty
+from capgame.sim.moves.verbs import ALL_KEYS, HOME, NodeDuty
 from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.targets import fault_reach
 from capgame.values.sequential import CANCEL
 from capgame.values.units import PERCENT_PPM, SECOND_US
 
@@ -41,12 +44,12 @@ def clean_up_steps(session: Session, since: int) -> Iterator[int]:
     """Clean up after each heal later than `since`. Yield the times to which the caller must advance the session."""
     times = [at + CLEAN_UP_DELAY_US for at in heal_times(session.level.effective_faults) if at > since]
     times = [at for at in times if at < session.duration]
-    for at in times:
+    for at, next_at in pairwise([*times, session.duration]):
         yield max(at, session.now)
         yield _after_pending_moves(session)
         if _should_replay(session):
             session.operator.submit(REPLAY)
-        for move in undoing_moves(session):
+        for move in (*undoing_moves(session), *_routes_home(session, next_at)):
             session.operator.submit(move)
     if times and MoveKind.REFUND in session.legal_moves.allow:
         yield from _refund_steps(session)
@@ -92,6 +95,21 @@ def _moves_in_force(session: Session, undoing_verb: Verb) -> Iterator[Move]:
         for group, clients in session.clients.items():
             if clients.shed_ppm:
                 yield Move(undoing_verb.name, (group, str(clients.shed_ppm // PERCENT_PPM)))
+
+
+def _routes_home(session: Session, until: int) -> Iterator[Move]:
+    """Yield `route GROUP home` for each group whose detour leads into a fault before `until`, unless home does too."""
+    faults = [active.fault for active in session.nemesis.active]
+    faults += [fault for fault in session.level.effective_faults if session.now < fault.at < until]
+    leader = session.service_for_role("leader").leader_name()
+    reaches = [fault_reach(fault, session.nemesis.topology, leader) for fault in faults if fault.spec.delays]
+
+    def is_hit(group: str, node: str) -> bool:
+        return any(reach.comes_between(client_endpoint(group), node) for reach in reaches)
+
+    for group, clients in session.clients.items():
+        if clients.route and is_hit(group, clients.route) and not all(is_hit(group, node) for node in clients.home):
+            yield Move(MoveKind.ROUTE, (group, HOME))
 
 
 def _is_done_in_time(session: Session, verb: Verb, at: int) -> bool:

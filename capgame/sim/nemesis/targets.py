@@ -2,12 +2,37 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from capgame.sim.nemesis.faults import Fault
 from capgame.sim.nemesis.kinds import TargetKind
 from capgame.sim.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
-from capgame.sim.nemesis.partitions.resolution import DirectedLink, bind_placeholders, resolve_links
+from capgame.sim.nemesis.partitions.resolution import DirectedLink, bind_placeholders, resolve_links, resolve_machines
 from capgame.sim.nemesis.partitions.syntax import Cut, cut_sides
 from capgame.sim.nemesis.partitions.topology import Topology
+
+
+@dataclass(frozen=True, slots=True)
+class FaultReach:
+    """The machines that a fault affects, and the links that it cuts or degrades."""
+
+    machines: tuple[str, ...] = ()
+    links: tuple[DirectedLink, ...] = ()
+
+    def comes_between(self, one: str, other: str) -> bool:
+        """Return whether the fault affects either of two endpoints, or the link between them."""
+        if one in self.machines or other in self.machines:
+            return True
+        return (one, other) in self.links or (other, one) in self.links
+
+
+def fault_reach(fault: Fault, topology: Topology, leader: str) -> FaultReach:
+    """Return what a fault would affect if it began while `leader` leads. A random cut counts with one of its draws."""
+    if (cut := link_target(fault)) is not None:
+        return FaultReach(links=_links_if_leading(leader, cut, topology))
+    if fault.spec.target in (TargetKind.MACHINES, TargetKind.NODE):
+        return FaultReach(resolve_machines(parse_machines(fault.target, fault.word), topology, lambda _role: leader))
+    return FaultReach()
 
 
 def link_target(fault: Fault) -> Cut | None:
