@@ -154,7 +154,7 @@ def test_a_fault_on_the_leader_hits_n1_under_a_leaderless_offer():
 def test_an_empty_regions_share_goes_to_the_replicas_that_its_customers_use():
     level = open_level((3, 0, 0), strategies={"escrow": {"shares": "asia:10 eu:20 us:70"}}, workload=TICKETS)
     cluster = run_level(level, knobs={"place": "asia:1 eu:2"}).session.cluster
-    assert divide_stock(cluster) == {"n1": 10, "n2": 45, "n3": 45}
+    assert divide_stock(cluster.geography, cluster.sequential, cluster.knobs) == {"n1": 10, "n2": 45, "n3": 45}
 
 
 def test_a_strategys_own_place_knob_works_only_without_placement(monkeypatch):

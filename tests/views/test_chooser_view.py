@@ -74,6 +74,20 @@ def test_offers_that_differ_in_a_knob_that_no_text_covers_name_it():
     assert shown == {"quick": "Elections wait at least 300ms.", "slow": "Elections wait at least 1s."}
 
 
+@pytest.mark.parametrize(
+    ("name", "knobs", "shares"),
+    [
+        ("overbooked", {}, "Shares: US 272, EU 68."),  # 80% and 20% of 340
+        ("closing-night", {}, "Shares: NORTH 37, STAGE 666, SOUTH 37."),
+        ("moving-day", {"place": "west:1 mid:2"}, "Shares: WEST 246, MID 164."),  # mid serves the east's customers
+    ],
+)
+def test_only_the_escrow_card_says_what_each_region_starts_with(name, knobs, shares):
+    shown = {card.name: card.differences for card in cards(find_level(name), knobs={"escrow": knobs})}
+    assert shown.pop("escrow") == shares
+    assert not any(shown.values())
+
+
 @pytest.mark.parametrize("language", ["en", "zh_CN"])
 def test_every_story_fits_three_lines_at_80_columns(language):
     with using_language(language):

@@ -47,7 +47,7 @@ class EscrowInspector(GossipInspector):
         actor = stored_actor(disk)
         if actor is None or not self.cluster.stocks:
             return
-        initial_shares = divide_stock(self.cluster)
+        initial_shares = divide_stock(self.cluster.geography, self.cluster.sequential, self.cluster.knobs)
         for key in keys:
             rights = stored_state(disk, key, Stock()).rights
             shares = {}

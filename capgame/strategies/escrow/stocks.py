@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bisect import bisect_left, insort
-from typing import NamedTuple
+from collections.abc import Mapping
+from typing import Any, NamedTuple
 
-from capgame.sim.cluster import Cluster
-from capgame.sim.geography import home_replicas
+from capgame.sim.geography import Geography, home_replicas
 from capgame.sim.requests import Write
 from capgame.strategies.escrow.knobs import SHARES
 from capgame.strategies.gossip.messages import Delta
@@ -14,7 +14,7 @@ from capgame.strategies.gossip.states import KeyStates
 from capgame.strategies.strategy import Strategy
 from capgame.values.crdt import DotStore, ORSet
 from capgame.values.rights import EscrowRights, apportion
-from capgame.values.sequential import Tickets
+from capgame.values.sequential import SequentialSpec, Tickets
 from capgame.values.vector import Dot
 from capgame.values.wire import wire
 
@@ -145,25 +145,25 @@ class StockStates(KeyStates):
 
 def initial_shares(node: Strategy) -> dict[str, int]:
     """Return each node's initial share of every key's stock."""
-    return divide_stock(node.cluster)
+    cluster = node.cluster
+    return divide_stock(cluster.geography, cluster.sequential, cluster.knobs)
 
 
-def divide_stock(cluster: Cluster) -> dict[str, int]:
+def divide_stock(geography: Geography, spec: SequentialSpec, knobs: Mapping[str, Any]) -> dict[str, int]:
     """Return each replica's initial share of a key's stock: by the weights in the `shares` knob, or else equal.
 
     A region's share is divided equally among its replicas or, if it has none, among those that its customers use.
     """
-    spec = cluster.sequential
-    weights = SHARES.of(cluster.knobs)
+    weights = SHARES.of(knobs)
     stock = spec.seats if isinstance(spec, Tickets) else spec.initial
-    nodes, regions = cluster.copies, cluster.geography.nodes
+    nodes, regions = geography.copies, geography.nodes
     if not weights:
         return apportion(stock, dict.fromkeys(nodes, 1))
     shares = dict.fromkeys(nodes, 0)
     for name, piece in apportion(stock, dict(weights)).items():
         members = [member for member in nodes if name in (member, regions[member])]
         if not members:
-            members = list(home_replicas(cluster.geography, name))
+            members = list(home_replicas(geography, name))
         for member, part in apportion(piece, dict.fromkeys(members, 1)).items():
             shares[member] += part
     return shares

@@ -27,7 +27,7 @@ from capgame.values.units import SECOND_US, WHOLE_PPM
 from capgame.views.briefing.cards import StrategyCard, find_matching_offer, strategy_card
 from capgame.views.briefing.fault_scenes import FaultScene, fault_scenes
 from capgame.views.briefing.limits import LimitsView
-from capgame.views.briefing.plan import PlanKnob, knob_label, plan_knobs, slider_knobs
+from capgame.views.briefing.plan import PlanKnob, describe_shares, knob_label, plan_knobs, slider_knobs
 from capgame.views.briefing.start import StartView
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.forecast.view import ForecastView, format_times
@@ -43,7 +43,7 @@ class OfferCard:
     key: str  # "1"
     name: str  # the name of the product's offer
     card: StrategyCard
-    differences: str  # how it differs from offers with the same summary or, if it is alone, from the defaults
+    differences: str  # its shares, and how it differs from offers with the same summary or, if alone, from the defaults
     selected: bool
     no_known_win: bool  # only set after the player has lost with it
     knobs: tuple[PlanKnob, ...]  # the settings that the level opens for it
@@ -184,7 +184,7 @@ def _offer_cards(
             notable = _unusual_knobs(settings[name])
         else:
             notable = _distinguishing_knobs(settings[name], lookalikes)
-        differences = _describe_knobs(settings[name], notable)
+        differences = join_sentences(_describe_knobs(settings[name], notable), describe_shares(settings[name]))
         selected = picks.get(product) == name
         knobs = plan_knobs(settings[name], tried=False)
         shown.append(OfferCard(str(key), name, cards[name], differences, selected, no_known_win, knobs))

@@ -6,19 +6,23 @@ Nothing is simulated: latencies come from the level's distances, and risks from 
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from capgame.game.config import RunConfig, build_geography
+from capgame.game.config import RunConfig, build_geography, build_workload
 from capgame.game.decisions import describe_setting
 from capgame.game.settings import knob_settings
 from capgame.i18n import join_names, punctuate, region_name, tr, tr_term
 from capgame.levels.level import Level
 from capgame.sim.geography import Geography
+from capgame.strategies.escrow import Escrow
+from capgame.strategies.escrow.stocks import divide_stock
 from capgame.strategies.knob import FailureMode, Knob, KnobValue, NodeName, Risk
 from capgame.strategies.latency import BaselineLatency
 from capgame.strategies.strategy import implements
 from capgame.values.units import MILLISECOND_US, format_ms
+from capgame.views.shift.workload_state import format_amount
 
 OPERATIONS = ("read", "write")
 
@@ -51,6 +55,24 @@ def describe_presets(config: RunConfig) -> str:
     values = join_names([f"{name} {knob.show(config.settings[name])}" for name, knob in knobs if name in preset], "")
     name = f"{config.product} {config.offer.name}".strip()
     return punctuate("{}: {}", name, values) if values else name
+
+
+def describe_shares(config: RunConfig) -> str:
+    """Say how much stock each region's replicas start with under escrow. Return "" if no stock is divided.
+
+    These are sums over all keys, as on the shift's map. A region without a replica holds nothing, and is left out.
+    """
+    if not issubclass(config.strategy, Escrow):
+        return ""
+    workload = build_workload(config.level)
+    if not workload.stocks:
+        return ""
+    geography = build_geography(config.level)
+    held: Counter[str] = Counter()
+    for node, share in divide_stock(geography, workload.sequential, config.knobs).items():
+        held[geography.nodes[node]] += share * len(workload.stocks)
+    shares = [f"{region_name(region)} {format_amount(workload.words, amount)}" for region, amount in held.items()]
+    return tr("plan.shares", shares=join_names(shares, ""))
 
 
 def plan_knobs(config: RunConfig, *, tried: bool = True) -> tuple[PlanKnob, ...]:

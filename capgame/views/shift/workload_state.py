@@ -26,7 +26,7 @@ def describe_holdings(service: Service, name: str) -> tuple[str, str]:
     if vocabulary.free and (shares := service.inspector.shares(name)) is not None:
         return describe_share(vocabulary, sum(shares))
     amount = sum(map(_amount_in_state, _key_states(service, node)))
-    return tr(vocabulary.held, amount=amount), _format_amount(vocabulary, amount)
+    return tr(vocabulary.held, amount=amount), format_amount(vocabulary, amount)
 
 
 def describe_key_share(service: Service, name: str, key: str) -> str:
@@ -38,13 +38,13 @@ def describe_key_share(service: Service, name: str, key: str) -> str:
 
 def describe_share(vocabulary: WorkloadVocabulary, share: int) -> tuple[str, str]:
     """Return an escrow share as a phrase and as a bare number. A negative share is overdrawn."""
-    figure = _format_amount(vocabulary, abs(share))
+    figure = format_amount(vocabulary, abs(share))
     if share < 0:
         return tr("things.over-share", amount=figure), f"-{figure}"
     return tr(vocabulary.free, amount=share), figure
 
 
-def _format_amount(vocabulary: WorkloadVocabulary, amount: int) -> str:
+def format_amount(vocabulary: WorkloadVocabulary, amount: int) -> str:
     return tr(vocabulary.held, amount=amount) if vocabulary.money else f"{amount:,}"
 
 
