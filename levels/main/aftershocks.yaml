@@ -3,7 +3,7 @@ capgame: 1
 id: aftershocks
 title: Aftershocks
 act: 4
-number: 13
+number: 33
 teaches: >
   Faults add up. Count the machines that are left on each side at the worst moment, and keep a move for what no design can absorb.
 story: >

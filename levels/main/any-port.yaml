@@ -3,7 +3,7 @@ capgame: 1
 id: any-port
 title: Any Port
 act: 4
-number: 12
+number: 13
 teaches: >
   Under uncertainty, commit enough to last until you can correct, and keep the rest where it can still go either way.
 story: >

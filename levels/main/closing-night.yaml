@@ -3,7 +3,7 @@ capgame: 1
 id: closing-night
 title: Closing Night
 act: 3
-number: 9
+number: 10
 teaches: >
   No one response fits every partition. Look at who is cut off from what, spend your attention where the crowd is, and keep enough to recover.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: not-for-the-boss
 title: Not for the Boss
 act: 1
-number: 16
+number: 17
 teaches: >
   Causal consistency never shows an effect before its cause. It is weaker than CAP's C, and stays available between
   cut-off regions, if customers keep to one.

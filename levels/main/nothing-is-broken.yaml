@@ -3,7 +3,7 @@ capgame: 1
 id: nothing-is-broken
 title: Nothing Is Broken
 act: 1
-number: 15
+number: 16
 teaches: >
   Consistency costs time even without a partition, because a replica has to hear from others before it answers.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: one-cart-two-phones
 title: One Cart, Two Phones
 act: 1
-number: 17
+number: 18
 teaches: >
   If both sides take writes, you need a rule to merge them. The rule decides what is lost.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: rain-or-shine
 title: Rain or Shine
 act: 4
-number: 10
+number: 11
 teaches: >
   The best strategy depends on the partition: on who keeps a majority, and on whether there is time to divide the stock.
 story: >

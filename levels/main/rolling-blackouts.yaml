@@ -3,7 +3,7 @@ capgame: 1
 id: rolling-blackouts
 title: Rolling Blackouts
 act: 2
-number: 5
+number: 6
 teaches: >
   To outlive any one region, keep what you need in the others: a majority, or a successor. The farther away that is, the longer a commit takes.
 story: >

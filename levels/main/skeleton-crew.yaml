@@ -3,7 +3,7 @@ capgame: 1
 id: skeleton-crew
 title: Skeleton Crew
 act: 4
-number: 11
+number: 12
 teaches: >
   You can't answer every partition. Each failover also decides who suffers in the next one, so plan them together.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: the-like-button
 title: The Like Button
 act: 1
-number: 14
+number: 15
 teaches: >
   The same partition can call for the opposite choice: the business decides.
 story: >

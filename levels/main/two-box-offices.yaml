@@ -3,7 +3,7 @@ capgame: 1
 id: two-box-offices
 title: Two Box Offices
 act: 2
-number: 6
+number: 7
 teaches: >
   Both sides of a partition can keep working, if you reconcile one side's writes afterwards and there is still room for
   them.

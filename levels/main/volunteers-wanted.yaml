@@ -3,7 +3,7 @@ capgame: 1
 id: volunteers-wanted
 title: Volunteers Wanted
 act: 3
-number: 8
+number: 9
 teaches: >
   Some mistakes are cheaper to compensate than to prevent. Measure the damage after the heal, and pay for no more than you must.
 story: >

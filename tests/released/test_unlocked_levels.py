@@ -8,9 +8,18 @@ from pathlib import Path
 import pytest
 
 from capgame.levels.catalogue import find_level, load_catalogue
+from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.records.progress import Progress
 from capgame.tui.progress.campaign import Campaign
-from tests.released.unlock_rules import ON_CALL_ACTS, RELEASES, SECOND_ORDER, THIRD_ORDER, open_in_release, open_on_line
+from tests.released.unlock_rules import (
+    FOURTH_ORDER,
+    ON_CALL_ACTS,
+    RELEASES,
+    SECOND_ORDER,
+    THIRD_ORDER,
+    open_in_release,
+    open_on_line,
+)
 from tests.support.results import make_result
 
 pytestmark = pytest.mark.slow
@@ -132,19 +141,42 @@ def test_new_wins_in_an_old_save_follow_todays_order(tmp_path):
 
 
 @pytest.mark.parametrize("is_new_save", [False, True])
-def test_what_the_main_line_without_placement_had_opened_stays_open(tmp_path, is_new_save):
-    """That release rewrites the stamp of a newer save too, so both kinds of save look the same afterwards."""
-    line = [name for name, *_ in THIRD_ORDER]
+@pytest.mark.parametrize(
+    ("order", "marks"),
+    [(THIRD_ORDER, ["on-call/line"]), (FOURTH_ORDER, ["main/placement", "on-call/line"])],
+    ids=["without placement", "without drills"],
+)
+def test_what_an_earlier_main_line_had_opened_stays_open(tmp_path, order, marks, is_new_save):
+    """Those releases rewrite the stamp of a newer save too, so both kinds of save look the same afterwards."""
+    line = [name for name, *_ in order]
     careers = [dict.fromkeys(line[:count], WON) for count in range(len(line) + 1)]
     careers += [{name: LOST} for name in line]
     for index, levels in enumerate(careers):
         folder = tmp_path / str(index)
         wins = [name for name, entry in levels.items() if entry["stars"]]
-        stamp = {"opened": [], "campaign-order": 3, "campaign-wins": [*wins, "on-call/line"]}
-        save = {"capgame": 1, **stamp, "levels": levels | ({"moving-day": WON} if is_new_save else {})}
+        stamp = {"opened": [], "campaign-order": 3, "campaign-wins": [*wins, *marks]}
+        save = {"capgame": 1, **stamp, "levels": levels | ({"fire-drill": WON} if is_new_save else {})}
         folder.mkdir()
         (folder / "progress.json").write_text(json.dumps(save))
-        assert open_on_line(save) <= open_today(folder)
+        Progress(folder / "imported").take_in(save)
+        assert open_on_line(order, save) <= open_today(folder) & open_today(folder / "imported")
         win(folder, "still-in-charge")
-        assert open_on_line(save) <= open_today(folder)
-        assert ("aftershocks" in open_today(folder)) == ("any-port" in wins)
+        assert open_on_line(order, save) <= open_today(folder)
+        assert ("any-port" in open_today(folder)) == ("any-port" in open_on_line(order, save))
+
+
+def test_a_save_that_had_won_the_line_without_drills_may_play_every_level(tmp_path):
+    wins = [name for name, *_ in FOURTH_ORDER]
+    stamp = {"opened": [], "campaign-order": 3, "campaign-wins": [*wins, "main/placement", "on-call/line"]}
+    (tmp_path / "progress.json").write_text(json.dumps({"capgame": 1, **stamp, "levels": dict.fromkeys(wins, WON)}))
+    assert open_today(tmp_path) == {level.id for level in load_once().levels if level.campaign == MAIN_CAMPAIGN}
+
+
+def test_a_new_save_must_win_a_drill_to_pass_it(tmp_path):
+    for name in ("moving-day", "two-box-offices"):
+        win(tmp_path, name)
+    opened = open_today(tmp_path)
+    assert {"fire-drill", "second-opinion", "storm-warning"} <= opened
+    assert opened.isdisjoint({"rolling-blackouts", "volunteers-wanted"})
+    win(tmp_path, "storm-warning")
+    assert open_today(tmp_path) == opened

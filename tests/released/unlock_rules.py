@@ -30,6 +30,20 @@ THIRD_ORDER = (
     ("skeleton-crew",),
     ("any-port",),
 )
+# The main line of `80af6014` and `0ed1704a`.
+FOURTH_ORDER = (
+    *THIRD_ORDER[:3],
+    ("moving-day",),
+    ("rolling-blackouts", "keep-the-receipt", "mind-the-gap"),
+    ("two-box-offices", "cash-in-hand", "go-on-without-me"),
+    ("storm-warning", "two-out-of-three", "scan-now-ask-later", "man-overboard", "anybody-home"),
+    ("volunteers-wanted", "home-crowd", "payday", "read-the-room"),
+    ("closing-night", "opening-night", "opening-bell"),
+    ("rain-or-shine",),
+    ("skeleton-crew",),
+    ("any-port",),
+    ("aftershocks",),
+)
 ON_CALL_ACTS = (
     "first-cut two-rooms the-last-two-seconds 43-seconds shoot-the-other-node",
     "odd-one-out speed-of-light the-king-who-did-not-know chain-gang",
@@ -60,7 +74,7 @@ def open_in_release(acts, save):
     return is_open
 
 
-def open_on_line(save):
-    """Under `THIRD_ORDER`, a side level was open if the level that it builds on was."""
-    on_line = open_in_release([" ".join(name for name, *_ in THIRD_ORDER)], save)
-    return {name for names in THIRD_ORDER if names[0] in on_line for name in names}
+def open_on_line(order, save):
+    """From `THIRD_ORDER` on, a side level was open if the level that it builds on was."""
+    on_line = open_in_release([" ".join(name for name, *_ in order)], save)
+    return {name for names in order if names[0] in on_line for name in names}
