@@ -159,6 +159,55 @@ def test_the_clock_stops_in_time_for_a_promotion_before_the_earliest_start():
     assert pause.next_page_time(session_at(level_with("{crowds: exact}"), 3), 20 * S) is None
 
 
+ONE_FAULT = """
+capgame: 1
+id: one-fault
+cluster: {{regions: {{us: {{nodes: n1, clients: 2/s}}, eu: {{nodes: n2 n3, clients: 3/s}}, ap: {{nodes: n4 n5}}}}}}
+strategies: {{raft: {{leader: n1}}}}
+workload: {{kind: register, keys: 1}}
+duration: 20s
+faults: [{faults}]
+forecast: [{{faults: exact}}]
+moves: {{allow: [{verbs}]}}
+score: {{uptime: 50%}}
+"""
+
+
+@pytest.mark.parametrize(
+    ("fault", "verbs", "ending"),
+    [
+        ("crash: us", "transfer", "It will hit n1, which leads now. There is still time to transfer."),
+        ("crash: eu", "transfer", None),
+        ("crash: eu", "route, transfer", "There is still time to route."),
+        ("crash: ap", "route, transfer", None),
+        ("crash: ap", "freeze", "There is still time to freeze."),
+        ("cut: us | eu ap", "route, transfer", "There is still time to transfer."),
+        ("cut: n1 | n2 n3 n4 n5", "route", "There is still time to route."),
+        ("cut: eu | ap", "transfer", None),
+    ],
+)
+def test_the_clock_stops_before_an_announced_fault_only_if_a_move_could_prepare_for_it(fault, verbs, ending):
+    level = load_text(ONE_FAULT.format(faults=f"{{at: 4s, for: 5s, {fault}, page: never}}", verbs=verbs))
+    pause = AutoPause(PlayerOptions())
+    reason = pause.check_page(session_at(level, 2))
+    if ending is None:
+        assert reason is None
+        assert pause.next_page_time(session_at(level, 1), 20 * S) is None
+    else:
+        assert reason.message.endswith(ending)
+        assert ("leads" in reason.message) == ("leads" in ending)
+        assert pause.next_page_time(session_at(level, 1), 20 * S) == 2 * S
+
+
+def test_a_stop_is_still_checked_for_a_leader_that_is_elected_on_the_way():
+    faults = "{at: 1s, crash: n1, page: never}, {at: 9s, crash: eu ap, page: never}"
+    level = load_text(ONE_FAULT.format(faults=faults, verbs="transfer"))
+    pause = AutoPause(PlayerOptions())
+    assert pause.next_page_time(session_at(level, 0), 20 * S) is None
+    assert pause.next_check_time(session_at(level, 0), 20 * S) == 7 * S
+    assert "which leads now" in pause.check_page(session_at(level, 7)).message
+
+
 def test_skipping_goes_to_an_announced_heal():
     session = session_at(find_level("two-box-offices"), 13)
     assert skip_target(session, build_shift_view(session)) == 38 * S + CATCH_UP_US

@@ -93,4 +93,5 @@ def test_the_failover_that_a_calm_page_announces_has_happened(offer):
 @pytest.mark.slow
 def test_an_announced_fault_gets_one_stop_and_its_end_none_once_a_route_is_undone():
     moves = "12s route port n4", "25s route port home"
-    assert skips("aftershocks", "majority", 26, *moves, knobs={"place": "3-2-2"}) == [33, 49, 51.1]
+    # No route can prepare for the cut at 0:51, so only its page stops the clock.
+    assert skips("aftershocks", "majority", 26, *moves, knobs={"place": "3-2-2"}) == [33, 51.1]

@@ -15,7 +15,8 @@ Rules:
 4. A loss (the run would not win if it ended now) and a split brain each pause when they begin, and again if they recur.
    A loss caused by a split brain becomes known slightly later and belongs to the same pause.
 5. The end of a fault pauses like a page if it leaves something that the player can still put right.
-6. An announced fault pauses like a page, in time for a move. The outage that it causes is no news, and does not.
+6. An announced fault pauses like a page, in time for a move, if one could prepare for it. The outage that it causes is
+   no news, and does not.
 7. Once no decision is left, a page, a loss or a split brain pauses only in the campaign's first level.
 """
 
@@ -34,7 +35,14 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US, describe_aftermath
-from capgame.views.shift.decisions import forecast_lead_us, forecast_stops, no_decision_left, stops_are_of_use
+from capgame.views.shift.decisions import (
+    forecast_lead_us,
+    forecast_stops,
+    no_decision_left,
+    possible_forecast_stops,
+    preparation_at,
+    stops_are_of_use,
+)
 from capgame.views.shift.findings import current_findings, describe_moves_failed_since
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import PARAGRAPH_BREAK
@@ -101,8 +109,16 @@ class AutoPause:
         pages = [page.at for page in session.pages_between(session.now, until)]
         if pages and not self.may_stop(session):
             pages = []
-        pages += [at for at in forecast_stops(session) if session.now < at <= until]
+        pages += forecast_stops(session, until)
         return min(pages + session.discovery.reports(session.now, until), default=None)
+
+    def next_check_time(self, session: Session, until: int) -> int | None:
+        """Like `next_page_time`, but include the stops that an election on the way could make necessary."""
+        page_us = self.next_page_time(session, until)
+        times = [] if page_us is None else [page_us]
+        if self.options.stop_at_pages:
+            times += [at for at in possible_forecast_stops(session) if session.now < at <= until]
+        return min(times, default=None)
 
     def check_page(self, session: Session) -> PauseReason | None:
         """Return a pause for a page or finding due now. Ongoing and just-reported outages count as covered by it."""
@@ -196,10 +212,12 @@ class AutoPause:
 
     def _check_forecast(self, session: Session) -> PauseReason | None:
         forecast = forecast_view(session.level, session.now)
-        if forecast is None or session.now not in forecast_stops(session):
+        preparation = preparation_at(session, session.now)
+        if forecast is None or preparation is None:
             return None
         begins = session.now + forecast_lead_us(session)
-        message = join_sentences(*(fault.sentence for fault in forecast.faults if fault.begins.low == begins))
+        faults = (fault.sentence for fault in forecast.faults if fault.begins.low == begins)
+        message = join_sentences(*faults, preparation.sentence)
         return self._record_pause(session, PauseReason("forecast", session.now, message))
 
     def _verb_became_affordable(self, session: Session) -> bool:

@@ -266,7 +266,7 @@ class LiveRun:
         if self.runs_plan:
             page = [until] if until == self.stop_at_us and until < self.session.duration else []
             return min(page + self.session.discovery.reports(self.session.now, until), default=None)
-        return self.autopause.next_page_time(self.session, until)
+        return self.autopause.next_check_time(self.session, until)
 
     async def _settle(self, deadline: float) -> None:
         """Go on settling until the real-time `deadline` passes."""

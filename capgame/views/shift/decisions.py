@@ -21,6 +21,7 @@ from capgame.sim.moves.verbs import MoveTrait, RepeatEffect
 from capgame.sim.nemesis.faults import Fault
 from capgame.values.units import SECOND_US
 from capgame.views.shift.aftermath import CATCH_UP_US
+from capgame.views.shift.preparation import Preparation, find_preparation
 from capgame.views.shift.view import ShiftView
 
 TIMING_STEP_US = 5 * SECOND_US
@@ -87,7 +88,7 @@ def next_decision_time(session: Session) -> int:
     That is a page, a stop before an announced fault, the opening of refunds, or the start or end of a fault that the
     map shows.
     """
-    times = [*(page.at for page in session.pages), *forecast_stops(session)]
+    times = [*(page.at for page in session.pages), *forecast_stops(session, session.duration)]
     for fault in () if session.level.cluster.fog else session.level.effective_faults:
         times += _fault_stops(session, fault)
     window = session.level.moves.refund_window
@@ -109,13 +110,28 @@ def forecast_lead_us(session: Session) -> int:
     return math.ceil(max((verb.takes_us for verb in verbs), default=0) / SECOND_US + 1) * SECOND_US
 
 
-def forecast_stops(session: Session) -> list[int]:
-    """Return when the clock stops before the faults announced so far, if the player can still move then."""
+def possible_forecast_stops(session: Session) -> list[int]:
+    """Return the time before each fault announced so far at which the clock stops, if a move could prepare for it."""
     if not session.level.forecast or no_decision_left(session):
         return []
     lead_us = forecast_lead_us(session)
     times = (fault.begins.low - lead_us for fault in forecast_at(session.level, session.now).faults)
     return [at for at in times if not session.operator.too_soon(at)]
+
+
+def forecast_stops(session: Session, until: int) -> list[int]:
+    """Return the coming stops before announced faults. A new leader or route may add or remove one."""
+    times = (at for at in possible_forecast_stops(session) if session.now < at <= until)
+    return [at for at in times if preparation_at(session, at)]
+
+
+def preparation_at(session: Session, at: int) -> Preparation | None:
+    """Return how the player could prepare for the faults whose stop is at `at`; None if there is no reason to stop."""
+    if at not in possible_forecast_stops(session):
+        return None
+    begins = at + forecast_lead_us(session)
+    faults = (fault for fault in forecast_at(session.level, session.now).faults if fault.begins.low == begins)
+    return find_preparation(session, faults, _usable_verbs(session))
 
 
 def _is_timing_open(session: Session, view: ShiftView) -> bool:
