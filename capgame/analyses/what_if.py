@@ -251,6 +251,32 @@ class WhatIf:
         return [guide for guide in guides if is_known or guide.moves or guide.knobs]
 
     def _placement_stops(self, play: Candidate) -> Iterator[Stop]:
+        """Yield the placements near the play's and those of the guides, then a design that is known to win."""
+        stops = list(self._other_placements(play))
+        yield from stops
+        winner = self._winning_design(play)
+        if winner is not None and all(stop.play != winner for stop in stops):
+            values = self._space.planned_values(winner)
+            roles = (f"♛{values[name]}" for name in self._space.design_knobs(play.offer) if name != PLACE)
+            yield Stop((format_counts(self._space.placement(winner)), *roles), winner, True)
+
+    def _winning_design(self, play: Candidate) -> Candidate | None:
+        """Return the play with the best other placement on which it has won. A placement brings its first leader."""
+        design_knobs = self._space.design_knobs(play.offer)
+
+        def beside_design(other: Candidate) -> Candidate:
+            knobs = tuple((name, value) for name, value in other.knobs if name not in design_knobs)
+            return replace(_as_played(other), knobs=knobs)
+
+        winners = (point for point in self._measured.values() if point and point.won)
+        for point in sorted(winners, key=lambda point: -point.score):
+            other = _candidate(point.choices)
+            is_moved = self._space.placement(other) != self._space.placement(play)
+            if is_moved and beside_design(other) == beside_design(play):
+                return replace(play, knobs=other.knobs)
+        return None
+
+    def _other_placements(self, play: Candidate) -> Iterator[Stop]:
         """Yield the play's placement, each with one machine moved, and those of the guides."""
         assert self.level.placement is not None, "the level must have placement"
         own = self._space.placement(play)

@@ -198,3 +198,12 @@ def test_another_strategy_gains_only_what_it_adds_to_the_best_of_the_players_own
     changes = [Change(0, Decision(kind, ""), each.choices, True) for kind, each in zip(kinds, points, strict=False)]
     mistake = find_mistake(changes, point("own", "crdt", 200), {each.choices: each for each in points})
     assert mistake.change.decision.kind is blamed
+
+
+def test_a_placement_is_tried_with_the_first_leader_that_is_known_to_win_on_it():
+    analysis, _ = analyse("rolling-blackouts", "raft", place="bay:2 mesa:1 cape:2")
+    (winner,) = (stop for stop in opened(analysis).stops if stop.label == ("0-2-2-1", "♛mesa"))
+    level = analysis.run.loaded_level
+    assert winner.play.moves == ()
+    assert measure_play(level, RunChoices("raft", level.seed, winner.play.knobs)).won
+    assert "Changing that wins this night" in analysis.trade_off.mistake
