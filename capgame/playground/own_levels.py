@@ -8,10 +8,13 @@ from pathlib import Path
 from typing import NamedTuple
 
 from capgame.errors import BadInput
+from capgame.levels.discovery import LEVEL_SUFFIX
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file
+from capgame.levels.schema.value_types import title_from_id
 from capgame.records.progress import Progress
+from capgame.runtime import files
 
 OWN_LEVELS_KEY = "own"  # in the save: titles by path; an empty title hides the file
 
@@ -38,6 +41,21 @@ def register_played_level(progress: Progress, level: Level) -> None:
     file = Path(level.path).absolute()
     if os.path.isfile(file) and str(file) not in progress.table(OWN_LEVELS_KEY):  # noqa: PTH113 (takes any name)
         register_own_level(progress, file, level.title)
+
+
+def keep_own_copy(progress: Progress, original: Level, level_id: str) -> Path:
+    """List a renamed copy of a level in the saves folder, and return its path. Raises OSError.
+
+    A file with that name is listed as it is, because the player may have edited it.
+    """
+    from capgame.levels.template import copied_level_text  # imported late: the home screen needs no YAML
+
+    file = progress.folder / f"{level_id}{LEVEL_SUFFIX}"
+    if not file.exists():
+        files.write_atomically(file, copied_level_text(level_id, original))
+    if not progress.table(OWN_LEVELS_KEY).get(str(file.absolute())):
+        register_own_level(progress, file, title_from_id(level_id))
+    return file
 
 
 def unregister_own_level(progress: Progress, file: Path) -> None:

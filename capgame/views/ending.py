@@ -1,88 +1,73 @@
-"""The ending of an act of the main campaign, or of On Call: the player's best run and a takeaway for each level."""
+"""The ending of an act of the main campaign, or of On Call: the player's best design and score for each level."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from capgame.analyses.cap_labels import offer_label
-from capgame.errors import BadInput
+from capgame.errors import BadInput, sanitize
+from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import RunChoices
 from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.levels.campaign import is_main_level, main_act, position_label
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
+from capgame.levels.placement import PLACE
 from capgame.strategies.cap import CapLabel
 from capgame.views.home import MAX_STARS, LevelRecord
-from capgame.views.spoilers import is_solved
 from capgame.views.wording.designs import name_with_design
 
 
 @dataclass(frozen=True, slots=True)
-class LevelChoice:
-    """The best run of one level. `offer` is empty if the level was not played."""
+class EndingRow:
+    """The best run of one level. `record` is None if the level was not played."""
 
     number: str
     title: str
-    offer: str = ""
-    takeaway: str = ""  # empty until the level is solved
-    stars: int = 0
-    hollow_stars: int = 0
+    record: LevelRecord | None = None
+    design: str = ""  # "dynamo 2-1-2 r=3"
+    moves: int = 0  # in a drill, those of the whole runbook
     label: CapLabel = CapLabel.UNKNOWN  # as the shift started; unknown with several products
+
+
+@dataclass(frozen=True, slots=True)
+class EndingLeads:
+    """Where an ending leads."""
+
+    following: Level | None = None  # the level to continue with
+    on_call: Level | None = None  # a level of On Call, if that is offered as well
+    drill: Level | None = None  # the drill to copy for one of the player's own
+    is_finale: bool = False  # the ending is that of the main campaign, and also offers the puzzles
 
 
 @dataclass(frozen=True, slots=True)
 class EndingView:
     title: str
-    choices: tuple[LevelChoice, ...]
+    rows: tuple[EndingRow, ...]
     summary: str
-    next_steps: str
-    next_level: str  # the key of the level to continue with; empty if there is none
-    next_title: str
-    on_call_level: str = ""  # the key of a level of On Call, if that is offered as well
-    is_finale: bool = False  # it ends the main campaign, and also offers the puzzles
+    next_steps: str  # empty after the finale, which lists its leads with their keys
+    leads: EndingLeads
 
 
 def ending_view(
-    levels: Sequence[Level],
-    records: Mapping[str, LevelRecord],
-    runs: Mapping[str, RunChoices],
-    following: Level | None,
-    on_call: Level | None = None,
-    *,
-    is_finale: bool = False,
+    levels: Sequence[Level], records: Mapping[str, LevelRecord], runs: Mapping[str, RunChoices], leads: EndingLeads
 ) -> EndingView:
     """Build the ending that sums up `levels`. `records` and the best `runs` are by level key."""
-    choices = tuple(_choice(level, records.get(level_key(level)), runs.get(level_key(level))) for level in levels)
-    labels = Counter(choice.label for choice in choices if choice.stars)
-    stars = sum(choice.stars for choice in choices)
+    rows = tuple(_row(level, records.get(level_key(level)), runs.get(level_key(level))) for level in levels)
+    labels = Counter(row.label for row in rows if row.record and row.record.stars)
     summary = tr(
         "ending.summary",
-        stars=stars,
-        most=MAX_STARS * len(choices),
+        stars=sum(row.record.stars for row in rows if row.record),
+        most=MAX_STARS * len(rows),
         cp=labels[CapLabel.CP],
         ap=labels[CapLabel.AP],
         neither=labels[CapLabel.NEITHER],
     )
-    if is_finale:
-        title = tr("ending.finale-title")
-        summary = join_sentences(tr("ending.finale"), summary)
-        next_steps = [tr("ending.next-on-call"), tr("ending.or-puzzles")]
-    else:
-        title = _title(levels[-1])
-        next_steps = [_describe_next(levels[-1], following) if following else ""]
-        next_steps += [tr("ending.or-on-call") if following and on_call else "", tr("ending.also")]
-    return EndingView(
-        title,
-        choices,
-        summary,
-        join_sentences(*next_steps),
-        level_key(following) if following else "",
-        tr_prose(following.title) if following else "",
-        level_key(on_call) if on_call else "",
-        is_finale,
-    )
+    if leads.is_finale:
+        return EndingView(tr("ending.finale-title"), rows, summary, "", leads)
+    return EndingView(_title(levels[-1]), rows, summary, _describe_next(levels[-1], leads), leads)
 
 
 def _title(last: Level) -> str:
@@ -92,28 +77,40 @@ def _title(last: Level) -> str:
     return tr("ending.title", numeral=act.numeral, act=act.name)
 
 
-def _describe_next(last: Level, following: Level) -> str:
-    """Say what follows the `last` level of an ending: the next act, or On Call."""
+def _describe_next(last: Level, leads: EndingLeads) -> str:
+    """Say what follows the `last` level of an ending."""
+    if leads.following is None:
+        return tr("ending.also")
     if not is_main_level(last):
-        return tr("ending.more-on-call")
-    if not is_main_level(following):
-        return tr("ending.next-on-call")
-    act = main_act(following.act)
-    return tr("ending.next-act", act=act.name, about=act.trouble)
+        return join_sentences(tr("ending.more-on-call"), tr("ending.also"))
+    act = main_act(leads.following.act)
+    next_act = tr("ending.next-act", act=act.name, about=act.trouble)
+    return join_sentences(next_act, tr("ending.or-on-call") if leads.on_call else "", tr("ending.also"))
 
 
-def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) -> LevelChoice:
+def _row(level: Level, record: LevelRecord | None, run: RunChoices | None) -> EndingRow:
+    number = position_label(level)
     title = tr_prose(level.title)
     if record is None:
-        return LevelChoice(position_label(level), title)
-    takeaway = " ".join(tr_prose(level.teaches).split()) if is_solved(level, record.stars) else ""
-    choice = LevelChoice(position_label(level), title, record.offer, takeaway, record.stars, record.hollow_stars)
+        return EndingRow(number, title)
+    moves = len(run.moves) if run else record.moves
     try:
         config = (run or RunChoices(record.offer)).config(level)
     except BadInput:  # the save file may hold anything
-        return choice
+        return EndingRow(number, title, record, sanitize(record.offer), moves)
+    design = "/".join(part.offer.name for part in config.parts)
+    if run is not None:  # an older save has only the offer
+        design = " ".join((name_with_design(design, config.design), *_changed_knobs(level, config)))
     label = CapLabel.UNKNOWN if level.products else offer_label(config)
-    offer = "/".join(part.offer.name for part in config.parts)
-    if run is not None:
-        offer = name_with_design(offer, config.design)
-    return replace(choice, offer=offer, label=label)
+    return EndingRow(number, title, record, design, moves, label)
+
+
+def _changed_knobs(level: Level, config: RunConfig) -> list[str]:
+    """Return `r=3` for each knob that differs from the offer's, unless the design's label shows it."""
+    in_label = {PLACE, *config.design.roles} if config.design else set()
+    offered = configure_run(level, offer=config.offer.name, seed=config.seed).knob_texts
+    changed = []
+    for name, value in config.knob_texts.items():
+        if name in level.plan_knobs and name not in in_label and value != offered.get(name):
+            changed.append(f"{name}={value}")
+    return changed

@@ -54,11 +54,11 @@ def test_wins_lead_along_on_calls_line_to_its_ending_and_offer_every_side_level(
         campaign.select_level(way_on.next_level)
     assert len({level.id for level in offered}) == 15
     ending = build_ending(campaign)
-    assert (len(ending.choices), ending.next_level, ending.on_call_level) == (8, "two-rooms", "")
+    assert (len(ending.rows), ending.leads.following.id, ending.leads.on_call) == (8, "two-rooms", None)
     for level in offered:
         win(progress, level)
     ending = build_ending(campaign)
-    assert (len(ending.choices), ending.next_level) == (23, "")
+    assert (len(ending.rows), ending.leads.following) == (23, None)
 
 
 @pytest.mark.parametrize(("name", "label"), [("one-bad-port@1", "8"), ("two-rooms@1", "1a")])

@@ -10,6 +10,7 @@ from capgame.levels.campaign import (
     level_to_resume,
     levels_in_ending,
     main_line,
+    on_call_head_start,
     required_level,
 )
 from capgame.levels.index import level_key
@@ -36,20 +37,18 @@ def build_ending(campaign: Campaign) -> EndingView:
 
     The ending after the finale sums up the whole main line.
     """
-    from capgame.views.ending import ending_view  # imported late: the home screen needs no simulator
+    from capgame.views.ending import EndingLeads, ending_view  # imported late: the home screen needs no simulator
 
-    career = campaign.career
-    is_finale = _has_reached_finale(campaign)
-    if is_finale:
-        played = main_line(campaign.levels_in(MAIN_CAMPAIGN))
+    if _has_reached_finale(campaign):
+        levels = main_line(campaign.levels_in(MAIN_CAMPAIGN))
+        drill = next((level for level in levels if level.drill), None)
+        leads = EndingLeads(_level_past_first_lessons(campaign), drill=drill, is_finale=True)
     else:
-        played = [level for level in _ending_levels(campaign) if not level.branch or level.id in career.stars]
-    runs = {level_key(level): run.choices for level in played if (run := saved_best_run(campaign.progress, level))}
-    following = _level_after_act(campaign)
-    precedes_hard_act = is_main_level(campaign.level) and campaign.level.act == FIRST_HARD_ACT - 1
-    others = campaign.levels_in(ON_CALL_CAMPAIGN) if precedes_hard_act else ()
-    on_call = level_to_resume(others, career) if others else None
-    return ending_view(played, campaign.records, runs, following, on_call, is_finale=is_finale)
+        played = campaign.career.stars
+        levels = [level for level in _ending_levels(campaign) if not level.branch or level.id in played]
+        leads = EndingLeads(_level_after_act(campaign), _on_call_before_hard_act(campaign))
+    runs = {level_key(level): run.choices for level in levels if (run := saved_best_run(campaign.progress, level))}
+    return ending_view(levels, campaign.records, runs, leads)
 
 
 def _ending_levels(campaign: Campaign) -> list[Level]:
@@ -70,7 +69,24 @@ def _level_after_act(campaign: Campaign) -> Level | None:
     if campaign.level.campaign == ON_CALL_CAMPAIGN:
         resumed = level_to_resume(campaign.levels_in(ON_CALL_CAMPAIGN), career)
         return None if career.stars.get(level_key(resumed)) else resumed
-    line = main_line(campaign.levels_in(MAIN_CAMPAIGN))
-    later = [level for level in line if level.act > campaign.level.act] or campaign.levels_in(ON_CALL_CAMPAIGN)
+    later = [level for level in main_line(campaign.levels_in(MAIN_CAMPAIGN)) if level.act > campaign.level.act]
     following = level_to_resume(later, career) if later else None
     return None if following is None or required_level(following, campaign.levels, career) else following
+
+
+def _on_call_before_hard_act(campaign: Campaign) -> Level | None:
+    """Return the level of On Call to offer in place of the main campaign's hard act; None after any other act."""
+    on_call = campaign.levels_in(ON_CALL_CAMPAIGN)
+    if on_call and is_main_level(campaign.level) and campaign.level.act == FIRST_HARD_ACT - 1:
+        return level_to_resume(on_call, campaign.career)
+    return None
+
+
+def _level_past_first_lessons(campaign: Campaign) -> Level | None:
+    """Return the level of On Call to go on with, from the last one that the main campaign unlocks."""
+    career = campaign.career
+    unlocked = on_call_head_start(campaign.levels, career.stars)
+    if not unlocked:
+        return None
+    line = main_line(campaign.levels_in(ON_CALL_CAMPAIGN))
+    return level_to_resume([level for level in line if level.number >= unlocked[-1].number], career)
