@@ -1,4 +1,4 @@
-"""A run that used a rewind or the what-if says so wherever it goes."""
+"""A run that used a rewind or hindsight says so wherever it goes."""
 
 import json
 from pathlib import Path
@@ -46,7 +46,7 @@ def test_reports_show_it_and_pass_it_on(went_back):
     capgame("report", code(went_back=went_back), "--out=a.html", "--out=a.md", "--out=a.svg", "--out=a.cast")
     for file in Path().iterdir():
         text = file.read_text("utf-8")
-        assert ("a rewind or the what-if" in text) == went_back, file
+        assert ("a rewind or hindsight" in text) == went_back, file
         if file.suffix in (".html", ".md"):
             assert read_first_recording(text, file.name).went_back is went_back
 

@@ -26,7 +26,7 @@ class LevelStanding:
     best: LevelStats
     run: BestRun | None
     hollow_stars: int
-    is_assisted: bool  # the best run used a rewind or the what-if
+    is_assisted: bool  # the best run used a rewind or hindsight
 
     @property
     def drawn_stars(self) -> str:
