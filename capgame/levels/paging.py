@@ -99,7 +99,8 @@ def console_opens_at(level: Level) -> int:
 
     In a drill's scenario without a page, nobody is ever called.
     """
-    times = page_times(level) if level.moves.from_page else ()
-    if times:
+    if not level.moves.from_page:
+        return 0
+    if times := page_times(level):
         return times[0]
     return level.duration_us if level.drill else 0

@@ -56,6 +56,11 @@ def is_whole_drill(level: Level) -> bool:
     return level.drill and level.forced is None
 
 
+def is_named_after_target(level: Level) -> bool:
+    """Return whether the level is a drill whose scenarios are one fault's alternatives, and so have no sentence."""
+    return level.drill and any(fault.alternatives for fault in with_all_causes(level).faults)
+
+
 def is_cause_forced(night: Level, seed: str) -> bool:
     """Return whether a run of this night can't be a score: its seed has another cause, or it is part of a drill."""
     if night.drill:

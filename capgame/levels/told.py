@@ -21,6 +21,7 @@ from capgame.levels.forecast import (
 )
 from capgame.levels.level import Level
 from capgame.levels.paging import fault_page_time, page_times
+from capgame.levels.sections.forecast import Announcement, Precision
 from capgame.runtime.identity_cache import cached_by_identity
 from capgame.sim.nemesis.faults import Fault
 from capgame.sim.nemesis.variation import FaultVariation, TimeRange
@@ -47,6 +48,8 @@ def player_knowledge(level: Level, now: int, seen_us: int = 0) -> Knowledge:
 @cached_by_identity
 def _knowledge_after(level: Level, rung: int, seen_us: int) -> Knowledge:
     """Return what the player knows once `rung` pages have rung, having seen the night up to `seen_us` before."""
+    if level.drill and level.forced is not None:  # the player has picked this scenario
+        level = replace(level, forecast=(Announcement(faults=Precision.EXACT, crowds=Precision.EXACT),))
     forecast, _ = standing_forecast(level, rung)
     return Knowledge(level, forecast, _known_faults(level, rung, seen_us))
 

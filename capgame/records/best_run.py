@@ -65,5 +65,8 @@ def parse_saved_run(saved: dict[str, Any]) -> SavedRun | None:
     knobs = run.get("knobs")
     if not (isinstance(score, int) and isinstance(offer, str) and isinstance(night, str) and isinstance(knobs, dict)):
         return None
-    lines = tuple(replace(move, at=at).line for at, move in moves)
+    runbook = saved.get("runbook", [])  # a drill has it in place of the moves
+    if not (isinstance(runbook, list) and all(isinstance(line, str) for line in runbook)):
+        return None
+    lines = (*(replace(move, at=at).line for at, move in moves), *runbook)
     return SavedRun(score, RunChoices(offer, night, tuple((name, str(value)) for name, value in knobs.items()), lines))

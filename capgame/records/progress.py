@@ -24,6 +24,7 @@ from capgame.game.results.schema import RunResult
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.records.best_known import Distinction, add_distinction, read_distinctions
+from capgame.records.designs import SavedDesign, add_design, read_designs
 from capgame.records.former_unlocks import OPENED_KEY
 from capgame.records.save_entries import (
     ACHIEVEMENTS_KEY,
@@ -199,6 +200,10 @@ class Progress:
         """Return the nights on which the level's best known play was matched or beaten, the largest lead first."""
         return read_distinctions(self._levels.get(level, {}))
 
+    def designs(self, level: str) -> list[SavedDesign]:
+        """Return the level's best and latest designs, oldest first. An editable level has them under `for_text`."""
+        return read_designs(self._levels.get(level, {}))
+
     def tries(self, level: str) -> tuple[RecentRun, ...]:
         """Return the level's recent runs, oldest first."""
         return recent_runs(self._levels.get(level, {}))
@@ -256,7 +261,15 @@ class Progress:
     def _document(self) -> SaveDocument:
         return self._file.document
 
-    def record(self, result: RunResult, *, went_back: bool = False, key: str = "", is_editable: bool = False) -> None:
+    def record(
+        self,
+        result: RunResult,
+        *,
+        went_back: bool = False,
+        key: str = "",
+        is_editable: bool = False,
+        design: SavedDesign | None = None,
+    ) -> None:
         """Record a run, unless it was stopped before its end or its cause was forced.
 
         `went_back` says whether the player rewound. `key` is the level's key, if that is not its id.
@@ -268,6 +281,9 @@ class Progress:
             if is_editable:
                 record_for_text(document, result, went_back=went_back, key=key or result.level.id)
             record_result(document, result, went_back=went_back, key=key)
+            if design is not None:
+                entry = document["levels"][key or result.level.id]
+                add_design(text_entries(entry)[result.level.hash] if is_editable else entry, design)
 
         self._file.change(change)
         if self._on_over is not None:

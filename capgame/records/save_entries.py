@@ -40,7 +40,7 @@ class RecentRun:
 
 def update_run_history(entry: SaveEntry, result: RunResult) -> None:
     """Add a run to a level's recent runs, and update its fewest moves."""
-    moves = len(result.moves_done)
+    moves = result.move_count
     previous_fewest = fewest_moves(entry)
     if result.stars == ALL_STARS and (previous_fewest is None or moves < previous_fewest):
         entry[FEWEST_MOVES_KEY] = {"moves": moves, "offer": result.offer, "night": result.seed}
@@ -259,7 +259,7 @@ def _run_summary(result: RunResult) -> SaveDocument:
         "score": result.score,
         "stars": result.stars,
         "offer": result.offer,
-        "moves": len(result.moves_done),
+        "moves": result.move_count,
         "uptime": result.uptime.points,
         "truth": result.truth.points,
         "night": result.seed,

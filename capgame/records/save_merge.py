@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from capgame.records.best_known import add_distinction, read_distinctions
+from capgame.records.designs import merge_designs, read_designs
 from capgame.records.former_unlocks import OPENED_KEY, with_opened_levels
 from capgame.records.save_entries import (
     FEWEST_MOVES_KEY,
@@ -58,6 +59,7 @@ def _merge_entries(local: SaveDocument, imported: SaveDocument) -> SaveDocument:
         merged[FEWEST_MOVES_KEY] = min(fewest, key=lambda run: int(run["moves"]))
     for distinction in read_distinctions(imported):
         add_distinction(merged, distinction)
+    merge_designs(merged, read_designs(local), read_designs(imported))
     if NO_REWIND_KEY in merged:
         merged[NO_REWIND_KEY] = best_entry(best_without_rewind(local), best_without_rewind(imported))
     if RECENT_RUNS_KEY in merged:

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from capgame.game.script import TimedMoves
     from capgame.levels.level import Level
     from capgame.playground.state import PlaygroundState
+    from capgame.records.designs import SavedDesign
     from capgame.records.submissions.recording import Recording
     from capgame.tui.lookback.played_run import PlayedRun
     from capgame.tui.lookback.screen import Takeover
@@ -48,6 +49,13 @@ class OpenBriefing(Navigation):
 
     level: str = ""
     night: str = ""
+
+
+@dataclass
+class OpenDesign(Navigation):
+    """Open the current level's briefing with a saved design, on its night and with its moves."""
+
+    design: SavedDesign
 
 
 @dataclass

@@ -140,13 +140,18 @@ class Opponent(NamedTuple):
         offer = name_with_design(result.offer, design)
         return tr("console.came-with", endings=ending, stars=stars, score=result.score, offer=offer)
 
-    def played_same_night(self, level: Level, night: str) -> bool:
-        """Return whether a shift on `night` has this run's faults and customers."""
-        if self.result.scenarios:  # a shift is one scenario, and not a whole drill
-            return False
-        if level.hash != self.run.level.hash or canonical_seed(night) != canonical_seed(self.result.seed):
-            return False
-        return cause_name(draw_night(level, night), night) == cause_name(self.run.level, night)
+    def played_same_seed(self, level: Level, night: str) -> bool:
+        return level.hash == self.run.level.hash and canonical_seed(night) == canonical_seed(self.result.seed)
+
+    def on_night(self, level: Level, night: str) -> Opponent | None:
+        """Return the run that has the faults and customers of a shift on `night`: this one, or a scenario of it."""
+        if not self.played_same_seed(level, night):
+            return None
+        cause = cause_name(draw_night(level, night), night)
+        for scenario in self.result.scenarios:
+            if scenario.cause == cause:
+                return self._replace(run=ScoredRun(self.run.loaded_level, scenario))
+        return self if cause == cause_name(self.run.level, night) else None
 
     def race(self, *, alike: bool) -> Race:
         """Return a race against this run. `alike` means that the player uses the same plan, so only moves differ."""

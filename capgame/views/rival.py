@@ -2,12 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from capgame.i18n import tr
-
-if TYPE_CHECKING:
-    from capgame.game.results.schema import RunResult
 
 
 def rival_label(name: str) -> str:
@@ -16,11 +11,6 @@ def rival_label(name: str) -> str:
 
 def describe_target(outcome: str, name: str) -> str:
     return tr("rival.named-to-beat", name=name, outcome=outcome) if name else tr("rival.to-beat", outcome=outcome)
-
-
-def describe_drill_challenge(result: RunResult) -> str:
-    """Say what taking on a drill's run does. Return "" for any other run."""
-    return tr("drill.take-on-worst", cause=result.cause) if result.scenarios else ""
 
 
 def describe_race(own: int, theirs: int, name: str) -> str:

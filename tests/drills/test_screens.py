@@ -58,11 +58,15 @@ def test_the_editors_preview_says_that_it_plays_one_scenario():
 
 
 @pytest.mark.slow
-def test_a_shift_races_a_forced_scenario_but_never_a_whole_drill():
+def test_a_shift_races_the_rivals_run_of_its_own_scenario():
     level = level_of(NAMED_DRILL)
-    for cause, races in (("", False), ("calm", True)):
-        rival = Opponent(ScoredRun.of(PlannedRun(level, RunChoices(cause=cause)).play()))
-        assert rival.played_same_night(rival.run.loaded_level, level.seed) == races
+    whole = Opponent(ScoredRun.of(PlannedRun(level, RunChoices()).play()))
+    only_calm = Opponent(ScoredRun.of(PlannedRun(level, RunChoices(cause="calm")).play()))
+    west = force_cause(level, "west-down")
+    assert whole.on_night(west, level.seed).result.digest == run_level(west).result.digest
+    assert whole.on_night(west, "OAK") is None
+    assert only_calm.on_night(west, level.seed) is None
+    assert only_calm.on_night(force_cause(level, "calm"), level.seed) is only_calm
 
 
 @pytest.mark.parametrize(("cause", "is_kept"), [("west-down", False), ("calm", False), ("", True)])
@@ -79,7 +83,7 @@ async def test_a_pasted_code_keeps_its_forced_cause_in_a_level_that_the_player_h
     level = find_level("odd-one-out")
     theirs = ScoredRun.of(PlannedRun(level, RunChoices(cause="street")).play())
     assert theirs.result.cause_forced
-    assert not Opponent(theirs).played_same_night(level, theirs.result.seed)
+    assert not Opponent(theirs).on_night(level, theirs.result.seed)
     async with playing(tmp_path, won=True, analysed=False) as player:
         player.app.post_message(events.Paste(encode_run(theirs)))
         await player.until(lambda: quote("rival.take-on") in player.text)
@@ -87,16 +91,7 @@ async def test_a_pasted_code_keeps_its_forced_cause_in_a_level_that_the_player_h
         await player.until(lambda: player.app.campaign.opponent is not None)
         opened = player.app.campaign.level
     assert RunChoices(seed=theirs.result.seed).run(opened).result.digest == theirs.result.digest
-    assert Opponent(theirs).played_same_night(opened, theirs.result.seed)
-
-
-@pytest.mark.slow
-async def test_a_pasted_drill_says_that_only_its_worst_scenario_is_played(tmp_path):
-    code = encode_run(ScoredRun.of(PlannedRun(level_of(NAMED_DRILL), RunChoices()).play()))
-    async with playing(tmp_path, size=(80, 24), won=True, analysed=False) as player:
-        player.app.post_message(events.Paste(code))
-        await player.until(lambda: quote("rival.take-on") in player.text)
-        assert tr("drill.take-on-worst", cause="east-down") in " ".join(player.text.split())
+    assert Opponent(theirs).on_night(opened, theirs.result.seed)
 
 
 @pytest.mark.slow
@@ -139,7 +134,7 @@ def test_an_attempt_under_a_forced_cause_is_not_the_last_try_at_the_seeds_night(
 @pytest.mark.parametrize(("text", "is_drill"), [(NAMED_DRILL, True), (NAMED_CAUSES, False)])
 async def test_the_what_if_limits_its_advice_to_the_scenario_of_a_drill(tmp_path, text, is_drill):
     async with playing(tmp_path, level=force_cause(level_of(text), "east-down"), skip_home=True) as player:
-        await player.press("enter")
+        await player.press("o" if is_drill else "enter")
         await player.until_it_is_over()
         await player.until_analysed()
         await player.do("what_if")

@@ -11,11 +11,11 @@ from capgame.records.best_known import Distinction
 from capgame.records.progress import Progress
 from capgame.records.share_code import encode_run
 from capgame.tui.briefing.screen import BriefingScreen
-from capgame.tui.debrief.screen import SIDE_LEVEL_KEYS
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.messages import CodePasted, OpenBriefing
 from capgame.tui.progress.first_launch import is_first_launch
+from capgame.tui.progress.way_on import SIDE_LEVEL_KEYS
 from capgame.tui.sharing import screens
 from capgame.tui.sharing.code_screen import CodeScreen
 from tests.support.players import FIRST_CUT, idle_result, playing

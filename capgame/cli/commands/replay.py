@@ -36,7 +36,6 @@ from capgame.render.text import to_printable
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
 from capgame.runtime.output_guard import check_output
-from capgame.views.rival import describe_drill_challenge
 
 FORMAT = "capgame-replays-1"
 REPLAY_ARGUMENTS = (
@@ -125,8 +124,6 @@ def _print_run(recording: Recording, run: ScoredRun, options: argparse.Namespace
         holds_level = not run.level.shipped and bool(long_code) and long_code in source
         target = _with_forced_cause(str(run.result.score), run.result)
         print_invitation(recording, target, source, is_long=holds_level)
-        if challenge := describe_drill_challenge(run.result):
-            print(sanitize(challenge))
     print(tr("cli.digest", digest=run.result.digest))
     if code:
         print(tr("cli.as-code", code=code))

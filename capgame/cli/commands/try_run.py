@@ -68,12 +68,16 @@ def run_try(options: argparse.Namespace) -> int:
         against=rival,
         notice=notice,
     )
-    night = rival.result.level, rival.result.seed, rival.result.cause
-    attempts = [result for result in results if (result.level, result.seed, result.cause) == night]
+    attempts = [result for result in results if _challenge(result) == _challenge(rival.result)]
     if attempts:
         best = max(attempts, key=lambda result: result.score)
         print(_compare(best, rival, recording_arguments(recording, options.file_or_code)))
     return code
+
+
+def _challenge(result: RunResult) -> tuple[object, ...]:
+    """Return what two results must share to be compared. Runs of a whole drill may differ in their worst scenario."""
+    return result.level, result.seed, None if result.scenarios else result.cause
 
 
 def _compare(best: RunResult, rival: Opponent, arguments: str) -> str:
@@ -82,8 +86,10 @@ def _compare(best: RunResult, rival: Opponent, arguments: str) -> str:
         advice = tr("rival.how-they-played", command=f"capgame replay {arguments}")
         return sanitize(f"{describe_race(best.score, rival.result.score, rival.name)}\n{advice}")
     theirs = ComparedRun(rival.name or tr("pages.diff-theirs"), rival.run)
-    yours = ComparedRun(tr("pages.diff-yours"), ScoredRun(rival.run.loaded_level, best))
-    return format_diff(theirs, yours)
+    own = ScoredRun(rival.run.loaded_level, best)
+    if not best.digest:  # the comparison needs it
+        own = ScoredRun.of(own.requested.play())
+    return format_diff(theirs, ComparedRun(tr("pages.diff-yours"), own))
 
 
 def _replay_rival(recording: Recording) -> tuple[Opponent | None, str]:

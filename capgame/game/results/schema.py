@@ -311,6 +311,11 @@ class RunResult:
         return tuple(move for move in self.moves if move.done)
 
     @property
+    def move_count(self) -> int:
+        """How many moves took effect; for a drill, in all its scenarios together."""
+        return sum(len(night.moves_done) for night in self.scenarios or (self,))
+
+    @property
     def by_kind(self) -> dict[str, list[WrongAnswer]]:
         """The wrong answers by kind, in order of each kind's first occurrence."""
         kinds: dict[str, list[WrongAnswer]] = {}

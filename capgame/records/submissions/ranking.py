@@ -291,7 +291,7 @@ def _sort_key(run: _Run) -> tuple[bool, int, int]:
     """A stopped run has not lost yet, so it sorts after finished ones."""
     if attack := run.judged.attack:
         return not attack.broke, attack.price, 0
-    move_count = sum(len(night.moves_done) for night in run.result.scenarios or (run.result,))
+    move_count = run.result.move_count
     return run.result.outcome == RunOutcome.PENDING, -run.result.score, move_count
 
 

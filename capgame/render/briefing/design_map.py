@@ -95,7 +95,7 @@ def _draw_heading(canvas: Canvas, y: int, view: DesignView, cursor: DesignCursor
     elif view.fault:
         lines = wrap_whole_sentences(view.fault, width, 1) or [clip(view.fault, width)]
         canvas.put(1, y, lines[0], palette.fault, bold=True)
-    else:
+    elif not view.is_fixed:
         note = tr("placement.how-to-remove")
         if cursor.donor:
             note = tr("placement.how-to-add", source=region_name(cursor.donor), target=region_name(cursor.region))
@@ -123,7 +123,8 @@ def _draw_region(
     _draw_customers(canvas, layout, region, is_during_fault=bool(view.fault))
     if region.side is not None and foot.height > 1:
         canvas.put(foot.x, foot.y + 1, _side_label(region.side, view, foot.width), palette.text, colour, bold=True)
-    if foot.height > 1 + (region.side is not None):  # with two rows, a fault's side takes the place of the buttons
+    has_room = foot.height > 1 + (region.side is not None)  # with two rows, a fault's side takes the buttons' place
+    if has_room and not view.is_fixed:
         _draw_buttons(canvas, foot._replace(y=foot.bottom - 1, height=1), region, view.has_leader, colour)
 
 

@@ -14,7 +14,7 @@ from capgame.i18n import join_sentences, punctuate, tr
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.debrief.outcome import draw_outcome
 from capgame.render.flow import COLUMN, NEXT_LINE, StyledText
-from capgame.render.text import clip, first_that_fits, text_width, wrap
+from capgame.render.text import clip, first_that_fits, text_width, wrap, wrap_whole_sentences
 from capgame.views.account.items import POOL_MARK, ItemView, are_notable, describe_omitted, leading_items
 from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.view import DebriefView
@@ -58,6 +58,11 @@ def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None, r
         draw_outcome(picture, outcome)
         canvas.paste(0, y, picture)
     return _shown_items(blocks)
+
+
+def account_height(canvas: Canvas, report: DebriefView) -> int:
+    """Return how many of the canvas's rows the account's text would use."""
+    return sum(len(block.lines) for block in _blocks_with_omitted(canvas, report, "", 0))
 
 
 def item_row(view: ItemView, example: str, *, is_selected: bool) -> StyledText:
@@ -129,6 +134,10 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, remark: str, picture_row
         is_orphan = block in requires and requires[block] not in chosen
         if has_room and not is_orphan:
             chosen.append(block)
+    spare_rows = canvas.height - sum(len(block.lines) for block in chosen)
+    if details and details[0] not in chosen and spare_rows > 0:  # its first sentences are better than empty rows
+        details[0] = _Block(wrap_whole_sentences(items[0].detail, width - INDENT, spare_rows), palette.data, INDENT)
+        chosen.append(details[0])
 
     in_order = [hidden_cause, counts]
     for heading, detail in zip(headings, details, strict=True):

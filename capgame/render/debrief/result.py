@@ -14,10 +14,13 @@ from capgame.views.debrief.view import DebriefView
 _OUTCOME_COLOURS = {"won": "ok", "lost": "fault"}
 
 
+def outcome_tag(outcome: str) -> Span:
+    return Span(f" {outcome_label(outcome).upper()} ", "background", True, _OUTCOME_COLOURS.get(outcome, "muted"))
+
+
 def verdict_text(report: DebriefView, remark: str = "") -> StyledText:
     """Return ` WON  ★★☆ 758  Your move turned a loss into a win.`"""
-    colour = _OUTCOME_COLOURS.get(report.outcome, "muted")
-    tag = Span(f" {outcome_label(report.outcome).upper()} ", "background", True, colour)
+    tag = outcome_tag(report.outcome)
     stars = stars_text(report.stars, hollow=report.rewound)
     if report.rewound and report.stars:  # in many fonts ✧ looks like the ☆ of a star that was missed
         stars = [stars, " ", Span(tr("verdict.hollow-count", stars=report.stars), "ok")]
@@ -28,11 +31,13 @@ def verdict_text(report: DebriefView, remark: str = "") -> StyledText:
 
 def next_step_text(report: DebriefView, view: TradeOffView) -> StyledText:
     """Say what three stars need. With three, there is nothing left to spoil, and the lesson takes its place."""
+    is_one_row = view.level.drill and report.forced_cause
     if report.stars == 3 and report.is_finished:
-        return Span(report.lesson.rule, bold=True)
+        return Span(tr("drill.row-solved") if is_one_row else report.lesson.rule, bold=True)
     losers = view.yours.other_losers
     also_lost = tr("result.also-lost", products=join_names(losers)) if losers else ""
-    return Span(join_sentences(also_lost, describe_third_star(view, report.stars_at[-1])), bold=True)
+    scope = tr("drill.this-scenario-only") if is_one_row else ""
+    return Span(join_sentences(also_lost, describe_third_star(view, report.stars_at[-1]), scope), bold=True)
 
 
 def remarks_text(report: DebriefView, view: TradeOffView) -> StyledText:

@@ -23,7 +23,6 @@ from capgame.views.briefing.contract import contract_view
 from capgame.views.debrief.ending import correctness_usage, describe_broken_limits
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.debrief.theorem import theorem_remark
-from capgame.views.rival import describe_drill_challenge
 from capgame.views.wording.correctness import (
     describe_prices,
     describe_usage,
@@ -102,7 +101,7 @@ def invitation(captured: CapturedRun, file_name: str, site: str = "") -> Invitat
         links.insert(0, (tr("overview.in-browser"), night.at(site)))
     if not captured.code:
         return Invitation(tr("overview.no-code"), "", tuple(links))
-    challenge = describe_drill_challenge(captured.result) or tr("overview.same-night")
+    challenge = tr("overview.same-night")
     requirement = tr("overview.needs-strategy") if load_arguments_for(level) else ""
     text = join_sentences(tr("overview.try"), challenge, requirement)
     return Invitation(text, command_for_recipient("try", file_name, level), tuple(links))

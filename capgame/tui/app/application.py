@@ -54,7 +54,7 @@ from capgame.tui.messages import (
 )
 from capgame.tui.preferences.options import PlayerOptions, default_options
 from capgame.tui.preferences.store import PreferenceStore
-from capgame.tui.progress.campaign import Campaign, single_level_campaign
+from capgame.tui.progress.campaign import Campaign, has_forced_cause, single_level_campaign
 from capgame.tui.progress.first_launch import is_first_launch
 from capgame.tui.terminal.ambiguous_width import AmbiguousWidthDetector, configured_width
 from capgame.tui.terminal.capabilities import Platform
@@ -183,11 +183,12 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.runs = RunHost(on_guest_died)
         self.scheduler = Scheduler(self.platform.worker(), self.platform.worker(), on_run_crash, on_job_bug)
         self.jobs = self.scheduler.client(Priority.IN_SIGHT)
-        campaign = Campaign(without_forced_cause(level), progress, self._load_catalogue, offer=offer, seed=seed)
+        own_level = without_forced_cause(level) if has_forced_cause(level) else level
+        campaign = Campaign(own_level, progress, self._load_catalogue, offer=offer, seed=seed)
         self._navigation = Navigator(
             self, campaign, self.scheduler, folders, skip_home=skip_home, home_screen=home_screen
         )
-        if level.forced is not None:
+        if has_forced_cause(level):
             self.campaign = single_level_campaign(level, progress, offer=offer, seed=seed)
         self._updates = UpdateWatcher(self, self._navigation, self.scheduler, progress)
         self._first_screen, self._tonight, self._link = first_screen, tonight, link
@@ -469,10 +470,14 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     def action_copy_link(self) -> None:
         from capgame.tui.debrief.screen import DebriefScreen
+        from capgame.tui.drill.screen import DrillScreen
         from capgame.tui.widgets.clipboard import copy_and_notify
 
-        if isinstance(self.screen, DebriefScreen) and not self.screen.has_digest:
-            self.screen.action_share()  # that page plays the run again, and then copies its link
+        screen = self.screen
+        if (isinstance(screen, DebriefScreen) and not screen.has_digest) or (
+            isinstance(screen, DrillScreen) and screen.result is not None
+        ):
+            screen.action_share()  # that page plays the run again, and then copies its link
             return
         try:
             copy_and_notify(self, self._navigation.current_link.at(self.platform.site))

@@ -28,6 +28,8 @@ SCREEN_MODULES = (
     "home.ending_screen",
     "app.settings_screen",
     "briefing.screen",
+    "briefing.designs_screen",
+    "drill.screen",
     "puzzles.screens",
     "playground.form_screen",
     "debrief.screen",

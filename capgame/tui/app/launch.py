@@ -12,12 +12,9 @@ from typing import TYPE_CHECKING, Any
 from textual.screen import Screen
 
 from capgame.game.config import configure_run
-from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.index import with_pack_of
 from capgame.levels.level import Level
-from capgame.levels.nights import night_cause
-from capgame.levels.scenarios import is_whole_drill
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.runtime.saves_folder import saves_folder
@@ -29,7 +26,6 @@ from capgame.tui.terminal.capabilities import Platform, configured_site_url
 from capgame.tui.terminal.crashes import save_crash_report
 from capgame.tui.terminal.signals import handle_exit_signals, schedule_exit
 from capgame.tui.widgets.game_screen import GameContext
-from capgame.views.rival import describe_drill_challenge
 
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
@@ -88,10 +84,6 @@ def launch_game(
         app.campaign = single_level_campaign(chosen, progress, seed=seed)
     if is_visit:
         app.campaign.mark_received(against)
-    if against is not None and not notice:
-        notice = describe_drill_challenge(against.result)
-    if is_whole_drill(chosen) and not notice:
-        notice = tr("drill.one-scenario-on-screen", cause=night_cause(chosen, seed).name)
     if notice:
         app.call_later(app.notify, notice, severity="warning", timeout=NOTICE_S, markup=False)
     if backend:

@@ -30,6 +30,7 @@ from capgame.tui.messages import (
     GoHome,
     Navigation,
     OpenBriefing,
+    OpenDesign,
     OpenEditor,
     OpenEnding,
     OpenLevel,
@@ -45,12 +46,15 @@ from capgame.tui.messages import (
 from capgame.tui.progress.campaign import Campaign, single_level_campaign
 from capgame.tui.progress.first_launch import is_first_launch, keep_tutorial_pending, record_tutorial
 from capgame.tui.progress.last_attempts import LastAttempts, Retry
-from capgame.tui.progress.way_on import find_way_on
+from capgame.tui.progress.way_on import BACK_TO_TABLE, find_way_on
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 
 if TYPE_CHECKING:
+    from capgame.game.config import RunConfig
     from capgame.game.headless import RunChoices
     from capgame.game.past import RewindableRun
+    from capgame.game.results.schema import RunResult
+    from capgame.game.script import TimedMoves
     from capgame.records.achievements import Achievement
     from capgame.records.links import ShareLink
     from capgame.tui.shift.screen import ShiftScreen
@@ -117,6 +121,7 @@ class Navigator:
             StartShift: self.start_shift,
             ResumeRun: self.resume_run,
             OpenBriefing: self.open_briefing,
+            OpenDesign: self.open_design,
             PlanOnServers: self.plan_on_servers,
             PlayTonight: self.play_tonight,
             OpenLevel: self.open_level,
@@ -240,7 +245,13 @@ class Navigator:
 
         await campaign.check_best_run()
         self._restore_interrupted_shift(campaign)
-        self.campaign, self._briefing = campaign, BriefingScreen(campaign)
+        self.campaign = campaign
+        if campaign.drill:
+            from capgame.tui.drill.screen import DrillScreen
+
+            self._briefing = DrillScreen(campaign, owes_tutorial=self._owes_tutorial)
+        else:
+            self._briefing = BriefingScreen(campaign)
         return self._briefing
 
     def _restore_interrupted_shift(self, campaign: Campaign) -> None:
@@ -267,12 +278,15 @@ class Navigator:
         campaign = self.campaign
         self._watching, self._borrowed = watch, False
         seed = campaign.next_night(night, watch=watch)
-        retry = self._attempts.retry(campaign.level, seed, campaign.offer, campaign.best_plan, from_best=from_best)
+        level = campaign.shift_level
+        retry = self._attempts.retry(level, seed, campaign.offer, campaign.best_plan, from_best=from_best)
+        if campaign.drill:
+            retry = campaign.drill.retry(campaign.design, retry.seen_us)
         self._kept = retry
         if not watch:
             forget_kept_shift(self._progress, campaign.level, seed)
         return ShiftScreen(
-            campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
+            level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or lesson or campaign.level.is_attack), watch=watch,
             race=None if watch else campaign.race(seed), lesson=lesson, autostart=True,
             retry=None if watch else retry, hindsight=not watch and campaign.has_hindsight(seed),
@@ -419,18 +433,26 @@ class Navigator:
 
     def _keep_abandoned_moves(self, shift: ShiftScreen) -> None:
         """Keep the moves that the player made or planned for their next attempt at the shift's night."""
-        if self._watching or self._borrowed:
-            return
-        config = shift.config
+        if not (self._watching or self._borrowed):
+            self._record_attempt(shift.config, shift.attempt.intended_moves, shift.view.now)
+
+    def _record_attempt(
+        self, config: RunConfig, moves: TimedMoves, until_us: int, result: RunResult | None = None
+    ) -> None:
+        """Remember an attempt, which has no result if it was abandoned. In a drill, its moves become the runbook's."""
         self._attempts.record(
-            self.campaign.level,
+            self.campaign.shift_level,
             config.seed,
             config.offer.name,
-            shift.attempt.intended_moves,
-            shift.view.now,
+            moves,
+            until_us,
+            result,
             placement=config.placement,
             kept=self._kept,
         )
+        if (drill := self.campaign.drill) and (result is not None or moves):
+            unreached = {} if result else self._kept.placements_still_waiting(moves, until_us)
+            drill.keep_moves(config, moves, unreached)
 
     def _prepare_result(self, shift: ShiftScreen) -> None:
         """Start to work out the debrief's rows and account in the background, during the shift.
@@ -446,9 +468,10 @@ class Navigator:
 
         async def prepare() -> None:
             jobs = self._scheduler.client(Priority.AHEAD)
-            run = PlannedRun(self.campaign.level, shift.attempt.past.choices)
+            level = self.campaign.shift_level
+            run = PlannedRun(level, shift.attempt.past.choices)
             await prepare_rows(jobs, run, self.campaign.unlocked)
-            await prepare_account(jobs, self.campaign.level, choices_with_plan)
+            await prepare_account(jobs, level, choices_with_plan)
 
         if shift.is_attached and shift.game.options.prepares_result:
             shift.run_worker(prepare(), exit_on_error=False)
@@ -489,14 +512,8 @@ class Navigator:
         start = ResumePoint(past, moment, rewind, tentative, is_new_run=is_new_run)
         race = message.played.race.branch(past, moment.at)
         self._watching, self._borrowed = False, self._borrowed or message.borrowed
-        if message.level is not None:
-            self.campaign = single_level_campaign(message.level, self._progress)
-        elif message.borrowed:
-            self.campaign = self._campaign_for_recorded(past.config.level)
-            self.campaign.is_visiting = self.home_screen is None
-        elif message.is_other_run:
-            self.campaign.set_plan(past.config.offer.name, {name: value for name, value in past.choices.knobs if value})
-        level, offer = self.campaign.level, past.config.offer.name
+        self._select_resumed_run(message)
+        level, offer = self.campaign.shift_level, past.config.offer.name
         retry = Retry(seen_us=self._attempts.retry(level, past.config.seed, offer).seen_us)
         shift = ShiftScreen(level, offer, race=race, start=start, retry=retry)
         previous_screen, points = self._app.screen, rewind.points
@@ -517,6 +534,19 @@ class Navigator:
         if message.takeover.key:
             self._app.simulate_key(message.takeover.key)
 
+    def _select_resumed_run(self, message: ResumeRun) -> None:
+        """Select the level, plan and scenario of a run that is about to be resumed."""
+        past = message.played.past
+        if message.level is not None:
+            self.campaign = single_level_campaign(message.level, self._progress)
+        elif message.borrowed:
+            self.campaign = self._campaign_for_recorded(past.config.level)
+            self.campaign.is_visiting = self.home_screen is None
+        elif message.is_other_run:
+            self.campaign.set_plan(past.config.offer.name, {name: value for name, value in past.choices.knobs if value})
+        if self.campaign.drill:
+            self.campaign.drill.scenario = past.config.level.cause
+
     async def open_briefing(self, message: OpenBriefing) -> None:
         from capgame.tui.shift.screen import ShiftScreen
 
@@ -526,6 +556,21 @@ class Navigator:
         if message.night:
             self.campaign.request_level(self.campaign.level, "", message.night)
         await self._switch_to(await self._make_briefing(self.campaign))
+
+    async def open_design(self, message: OpenDesign) -> None:
+        from capgame.records.runbook import schedule_moves
+
+        campaign, design = self.campaign, message.design
+        level = campaign.level
+        campaign.request_level(level, "", design.night)
+        campaign.set_plan(design.offer, dict(design.knobs))
+        if campaign.drill:
+            campaign.drill.runbook = design.runbook
+        else:
+            config = configure_run(level, offer=design.offer, knobs=dict(design.knobs), seed=design.night)
+            moves = tuple((at, move) for _, at, move in schedule_moves(config, design.runbook))
+            self._attempts.set_plan(level, design.night, design.offer, moves, config.placement)
+        await self._switch_to(await self._make_briefing(campaign))
 
     async def open_ending(self, _: OpenEnding) -> None:
         from capgame.tui.home.ending_screen import EndingScreen
@@ -634,31 +679,21 @@ class Navigator:
             achievements = campaign.record_result(result, samples, went_back=message.went_back)
             forget_kept_shift(self._progress, campaign.level, result.seed)
             self._show_save_warning()
-        last_try = self._attempts.result(campaign.level, result.seed)
+        level = campaign.shift_level
+        last_try = self._attempts.result(level, result.seed)
         if not (message.watched or self._borrowed):
             finished = None if message.left else result
-            until_us = campaign.level.duration_us if result.stopped_us is None else result.stopped_us
-            rules = campaign.level.placement
-            placement = rules.placement_in(result.knobs) if rules else ()
-            self._attempts.record(
-                campaign.level,
-                result.seed,
-                result.offer,
-                message.moves,
-                until_us,
-                finished,
-                placement=placement,
-                kept=self._kept,
-            )
+            until_us = level.duration_us if result.stopped_us is None else result.stopped_us
+            self._record_attempt(scored.planned.config(), message.moves, until_us, finished)
+            self._test_drill()
         abandoned = message.played.race.rival_run if message.played else None
-        opponent = campaign.opponent
         analysis = DebriefAnalysis(
             scored, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, achievements=achievements,
-            went_back=message.went_back, earlier=earlier, last_try=last_try,
+            went_back=message.went_back and not level.drill, earlier=earlier, last_try=last_try,
             abandoned=abandoned.choices if abandoned else None,
-            designs=self._attempts.designs(campaign.level, result.seed), level_tag=campaign.level_tag,
-            opponent=opponent if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
+            designs=self._attempts.designs(level, result.seed), level_tag=campaign.level_tag,
+            opponent=campaign.opponent_on(result.seed),
         )  # fmt: skip
         if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once
             jobs = self._scheduler.client(Priority.COVERED)
@@ -668,8 +703,14 @@ class Navigator:
             from capgame.tui.real.campaign import suggest_backend
 
             backend = suggest_backend(ScoredRun(campaign.level, result))
-        onward = find_way_on(campaign, owes_tutorial=self._owes_tutorial)
+        onward = BACK_TO_TABLE if campaign.drill else find_way_on(campaign, owes_tutorial=self._owes_tutorial)
         hindsight = campaign.has_hindsight(result.seed)
         await self._switch_to(
             DebriefScreen(analysis, onward=onward, played=message.played, backend=backend, hindsight=hindsight)
         )
+
+    def _test_drill(self) -> None:
+        """Test a drill's design with its new runbook, so that both are saved even if the player quits at the result."""
+        if drill := self.campaign.drill:
+            drill.begin_test(self.campaign.design)
+            self._app.run_worker(drill.finish_test(self._scheduler.client(Priority.COVERED)), exit_on_error=False)

@@ -39,7 +39,8 @@ class ChoicePage(Group):
 
     def __init__(self, story: str, product: ProductChoice) -> None:
         super().__init__()
-        self._story, self._limits = story, product.limits
+        self._story = Drawing(partial(_draw_story, story=story), id="story")
+        self._limits = product.limits
         self._map, self._forecast = Drawing(lambda _: 0, id="map"), Drawing(lambda _: 0, id="forecast")
         self._mapped: tuple[object, ...] = ()  # what the map was last drawn from
         self._timeline: ForecastView | None = None
@@ -49,8 +50,7 @@ class ChoicePage(Group):
 
     def compose(self) -> ComposeResult:
         yield Drawing(partial(_draw_meters, limits=self._limits), id="meters")
-        yield Drawing(partial(_draw_story, story=self._story), id="story")
-        yield from (self._map, self._forecast, self._heading, *self._rows, self._notes)
+        yield from (self._story, self._map, self._forecast, self._heading, *self._rows, self._notes)
 
     def show_start(self, start: StartView, state: RenderState, view: ChooserView, brief: BriefingView) -> None:
         """Show the shift's map as it will start, and the timeline."""
@@ -64,8 +64,7 @@ class ChoicePage(Group):
         self._map.update(partial(draw_design_map, view=design, cursor=cursor))
         timeline = _timeline(view, brief)
         if timeline is not None:
-            changing = tuple(crowd for crowd in timeline.crowds if len(crowd[1]) > 1)  # the map has the steady ones
-            timeline = replace(timeline, crowds=changing, is_selectable=True, selected=design.fault_index)
+            timeline = replace(timeline.without_steady_crowds(), is_selectable=True, selected=design.fault_index)
         self._show_timeline(timeline)
 
     def _show_timeline(self, timeline: ForecastView | None) -> None:

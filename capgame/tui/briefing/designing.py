@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from capgame.game.config import RunConfig
 from capgame.i18n import region_name, tr
 from capgame.levels.placement import role_knob_names
 from capgame.render.briefing.design_map import LEAD, MACHINE, SELECT, DesignCursor, parse_place
@@ -26,7 +25,8 @@ class DesignEditor:
 
     @property
     def view(self) -> DesignView:
-        return design_view(self._level, self.draft.placement, self._config, self._plan.briefing.regions, self._scene)
+        plan = self._plan
+        return design_view(self._level, self.draft.placement, plan.chosen_config, plan.briefing.regions, self._scene)
 
     @property
     def cursor(self) -> DesignCursor:
@@ -36,12 +36,8 @@ class DesignEditor:
     @property
     def leader_knob(self) -> str:
         """The selected offer's knob for its first leader; "" if it has none, or no offer is selected."""
-        config = self._config
+        config = self._plan.chosen_config
         return next(iter(role_knob_names(config.strategy)), "") if config else ""
-
-    @property
-    def _config(self) -> RunConfig | None:
-        return None if self._plan.undecided_product is not None else self._plan.config
 
     @property
     def _scene(self) -> FaultScene | None:
@@ -72,7 +68,7 @@ class DesignEditor:
 
     def _commit_placement(self) -> None:
         """Keep the leader where the map shows it, even if the offer's own region for it gets a machine again."""
-        config = self._config
+        config = self._plan.chosen_config
         if config is not None and config.design is not None:
             offer = config.offer.name
             self._campaign.set_plan(offer, {**self._campaign.knobs(offer), **config.design.roles})

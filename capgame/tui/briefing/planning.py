@@ -28,6 +28,7 @@ class PlanEditor:
         self.chooser: ChooserView = campaign.chooser(self._picks)
         self.briefing: BriefingView = campaign.briefing()
         self.config = self._configure()
+        self.design = campaign.design
         for product in self.chooser.products:
             if len(product.cards) == 1 and product.selected is None:
                 self.choose(product.name, product.cards[0].name)
@@ -37,9 +38,15 @@ class PlanEditor:
         """The index of the first product that has no offer yet; None if the plan is complete."""
         return next((index for index, product in enumerate(self.chooser.products) if product.selected is None), None)
 
+    @property
+    def chosen_config(self) -> RunConfig | None:
+        """`config`, once every product has an offer."""
+        return None if self.undecided_product is not None else self.config
+
     def refresh(self) -> None:
         self.chooser, self.briefing = self._campaign.chooser(self._picks), self._campaign.briefing()
         self.config = self._configure()
+        self.design = self._campaign.design
         self.knob_index = max(self.first_row, min(self.knob_index, len(self.briefing.knobs) - 1))
 
     def _configure(self) -> RunConfig:

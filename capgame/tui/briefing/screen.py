@@ -32,6 +32,7 @@ from capgame.tui.widgets.map_draft import MAP_TARGETS
 from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.chooser import ProductChoice
+from capgame.views.briefing.saved_designs import saved_design_rows
 from capgame.views.race import Opponent
 from capgame.views.rival import describe_target
 
@@ -90,6 +91,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         Binding("shift+tab", "page(-1)", tr_lazy("chooser.previous-page"), show=False, id="plan.page_back"),
         bind(HINT, "hint", "plan.hint", aliases="i"),
         Binding("b", "best_plan", tr_lazy("planner.key-best"), tooltip=tr_lazy("planner.help-best"), id="plan.best"),
+        Binding("m", "designs", tr_lazy("drill.key-designs"), tooltip=tr_lazy("drill.help-designs"), id="plan.designs"),
         Binding(f"s,{RETRY.key}", "same_night", tr_lazy("keys.the-same-night-again"), id="plan.same"),
         Binding("a", "another_night", tr_lazy("tradeoff.another-night"), id="plan.another"),
         bind(WATCH, "watch", "plan.watch", aliases="w", tooltip=tr_lazy("keyhelp.watch")),
@@ -120,12 +122,15 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._hint = Text(id="hint", classes="pinned")
 
     def compose_body(self) -> ComposeResult:
-        self._choice, self._details = ChoicePage(self.plan.chooser.story, self._product), None
+        self._choice, self._details = self._new_choice_page(), None
         if self.page is not Page.CHOICE:
             self._details = ScenarioPage(), PlanPage()
         self._show()
         yield self._choice
         yield from self._details or ()
+
+    def _new_choice_page(self) -> ChoicePage:
+        return ChoicePage(self.plan.chooser.story, self._product)
 
     def compose_pinned(self) -> ComposeResult:
         if self._rival:
@@ -136,13 +141,14 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     @property
     def _rival(self) -> Opponent | None:
         """The shared run to beat on this night, if there is one."""
-        rival = self._campaign.opponent
         night = self.plan.briefing.night
-        return rival if rival and night and rival.played_same_night(self._campaign.level, night) else None
+        return self._campaign.opponent_on(night) if night else None
 
     def _show_rival(self, rival: Opponent) -> None:
-        outcome = rival.describe(with_design=self._shows_rival_design)
-        self._target.update(Span(f" ◆ {describe_target(outcome, rival.name)}", "you"))
+        self._target.update(Span(f" ◆ {self._rival_text(rival)}", "you"))
+
+    def _rival_text(self, rival: Opponent) -> str:
+        return describe_target(rival.describe(with_design=self._shows_rival_design), rival.name)
 
     def action_rival_design(self) -> None:
         assert self._rival is not None, "the key works only with a rival"
@@ -178,13 +184,15 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
 
     def title_note(self) -> StyledText:
         """Return the requested seed and the best run."""
-        night, best = self.plan.briefing.night, self.plan.briefing.best
-        parts: list[StyledText] = []
+        night = self.plan.briefing.night
         if self._is_night_seen:
-            return Span(tr("verdict.seen-night", night=night), "ok")
-        if night:
-            seed = tr("screens.night", night=night)
-            parts.append(Span(tr("chooser.night-explained", night=seed) if self.is_wide else seed, "muted"))
+            return Span(tr("verdict.seen-night", night=tr("screens.night", night=night)), "ok")
+        seed = Span(tr("screens.night", night=night), "muted") if night else ""
+        return join_styled("  ", (seed, self._best_text()))
+
+    def _best_text(self) -> StyledText:
+        best = self.plan.briefing.best
+        parts: list[StyledText] = []
         if best is not None and best.is_from_earlier_text:
             parts.append(Span(tr("saving.earlier-best", score=best.score), "muted"))
         elif best is not None:
@@ -206,6 +214,8 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         is_designing = self.design is not None and self.page is Page.CHOICE
         if action == "design":
             return is_designing
+        if action == "designs":
+            return bool(self._campaign.saved_designs)
         if action == "another_night":
             return self._is_night_seen
         if action == "rival_design":
@@ -241,7 +251,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
                 return "f", tr("placement.hint-fault")
             case "plan.start" | "plan.hint" | "plan.help":
                 return self._plan_hint(binding)
-            case "plan.details" if self.is_wide:
+            case "plan.details" | "plan.designs" if self.is_wide:
                 return self._plan_hint(binding)
         return None
 
@@ -271,7 +281,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
                 return "pagedown" if knob_count else "↑↓", tr("keys.scroll")
             case "back":
                 return "esc", tr("keys.home" if on_choice else "keys.back")
-        is_plain = binding.action in ("app.help", "details" if on_choice else "page(1)")
+        is_plain = binding.action in ("app.help", "designs", "details" if on_choice else "page(1)")
         return super().key_hint(binding) if is_plain else None
 
     def _same_night_hint(self) -> tuple[str, str] | None:
@@ -371,19 +381,23 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._product_index = product
         self._choice.display = False
         self._choice.remove()
-        self._choice = ChoicePage(self.plan.chooser.story, self._product)
+        self._choice = self._new_choice_page()
         self._show()
         self.body.mount(self._choice)
 
     def _start_shift(self, *, seed: str = "", watch: bool = False) -> None:
-        """Start the shift, or show what is still to be decided: a machine's place, or a product's strategy."""
+        if self._check_plan_complete():
+            self.post_message(StartShift(self._campaign.offer, seed=seed, watch=watch))
+
+    def _check_plan_complete(self) -> bool:
+        """Return whether the plan is complete. If not, show what is missing: a machine's place, or a strategy."""
         undecided = self.plan.undecided_product
         if self.design is not None and not self.design.draft.check_complete():
             self._show_page(Page.CHOICE)
-        elif undecided is None:
-            self.post_message(StartShift(self._campaign.offer, seed=seed, watch=watch))
-        else:
+            return False
+        if undecided is not None:
             self._show_page(Page.CHOICE, undecided, nudge=self._product.selected is None)
+        return undecided is None
 
     def _select_offer(self, name: str) -> None:
         self.plan.choose(self._product.name, name)
@@ -408,6 +422,14 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         best = self._best_plan.choices
         self._campaign.set_plan(best.offer, {name: value for name, value in best.knobs if value})
         self.post_message(StartShift(best.offer, seed=best.seed, from_best=True))
+
+    def action_designs(self) -> None:
+        from capgame.tui.briefing.designs_screen import DesignsScreen
+
+        if rows := saved_design_rows(self._campaign.level, self._campaign.saved_designs):
+            self.app.push_screen(DesignsScreen(rows))
+        else:
+            self.notify(tr("drill.no-usable-design"), markup=False)
 
     def action_same_night(self) -> None:
         """Start the shift on the same night as the last attempt, or first show its forecast if that differs."""

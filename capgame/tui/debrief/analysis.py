@@ -91,7 +91,8 @@ class DebriefAnalysis:
         self._abandoned = abandoned
         self._level_tag = level_tag
         # Whether the lesson and better plays may be shown: they spoil nothing after three stars, or on request.
-        self.is_revealed = is_solved(level, max(result.stars if result.won else 0, best.stars if best else 0))
+        stars = result.stars if result.won and not level.drill else 0  # one scenario doesn't solve a drill
+        self.is_revealed = is_solved(level, max(stars, best.stars if best else 0))
         self._product = weakest_product(result)
         self.account = Account(is_complete=False)
         self._account_completed = asyncio.Event()

@@ -40,7 +40,7 @@ from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, PlanOnServers, ResumeRun, StartShift
 from capgame.tui.preferences.keys import bind
-from capgame.tui.progress.way_on import WayOn
+from capgame.tui.progress.way_on import SIDE_LEVEL_KEYS, WayOn
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.plan import plan_knobs
@@ -50,7 +50,6 @@ from capgame.views.debrief.view import DebriefView
 LEVEL_ONLY_ACTIONS = frozenset(
     {"again", "brief", "choose_again", "details", "hint", "look_back", "retry", "same_night", "share", "what_if"}
 )
-SIDE_LEVEL_KEYS = "x", "z"  # any further side levels are offered once these are won
 
 
 class DebriefScreen(WidgetScreen):
@@ -153,6 +152,8 @@ class DebriefScreen(WidgetScreen):
             return Span(f"{tr('screens.not-counted')} {self.report.score}", "muted")
         if self.shows_details:
             return verdict_text(self.report)
+        if self._in_drill:
+            return Span(tr("drill.one-row", cause=self._result.cause), "muted")
         if self.report.forced_cause:
             return Span(tr("drill.not-a-score", cause=self.report.forced_cause), "muted")
         return gain_text(self.report, self._findings.last_score)
@@ -170,6 +171,11 @@ class DebriefScreen(WidgetScreen):
             titles = [tr_prose(level.title) for level in self._side_levels]
             hints = map(self.hint_text, SIDE_LEVEL_KEYS, titles, strict=False)
             yield Text(join_styled("  ", (Span(tr("result.side-levels"), "muted"), *hints)))
+
+    @property
+    def _in_drill(self) -> bool:
+        """Whether the shift was one scenario of a drill, so that every way on leads back to its table."""
+        return self._findings.run.loaded_level.drill
 
     @property
     def _side_levels(self) -> tuple[Level, ...]:
@@ -275,6 +281,8 @@ class DebriefScreen(WidgetScreen):
             return "down", "case", "messages", "hint", "servers", "back", "help"
         if self._selected_play is not None:
             return "go_on", "what_if", "watch", "help"
+        if self._in_drill:
+            return "go_on", "retry", "what_if", "case", "details", "help"
         enter_retries = self._returns_to_move and not self._hides_cause
         first_step = "retry" if enter_retries else "go_on"
         extra = "servers" if self._backend else "case"
@@ -343,6 +351,8 @@ class DebriefScreen(WidgetScreen):
             return tr("keys.build-on")
         if self._selected_offer and (play := self._selected_play):
             return self._mark_if_hollow(tr("result.key-play", offer=play.name))
+        if self._in_drill:
+            return str(self._onward.label)
         if self._returns_to_choice:
             return self._choose_again_label
         if self._returns_to_move:
@@ -401,7 +411,7 @@ class DebriefScreen(WidgetScreen):
         elif offer := self._selected_offer:
             self._adopt_selected_design()
             self._play_with(offer)
-        elif self._returns_to_choice:
+        elif self._in_drill or self._returns_to_choice:
             self.action_choose_again()
         elif self._played is not None and self._returns_to_move and self._is_spoiled:
             first_moves = [Moment(at, 0) for at, _ in self._played.past.moves[:1]]
@@ -608,6 +618,8 @@ class DebriefScreen(WidgetScreen):
             self._show_page(details=False)
         elif self._row:
             self._select_row(0)
+        elif self._in_drill:
+            self.post_message(OpenBriefing())
         else:
             self.post_message(GoHome())
 

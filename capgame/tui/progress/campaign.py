@@ -24,6 +24,7 @@ from capgame.levels.index import KEY_SEPARATOR, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.levels.placement import Placement
+from capgame.levels.scenarios import without_forced_cause
 from capgame.records.progress import Progress, TemporaryProgress
 from capgame.strategies import STRATEGIES
 from capgame.tui.progress.courses import read_course, update_best_run, write_course
@@ -31,11 +32,14 @@ from capgame.tui.progress.nights import NightPicker
 from capgame.values.seed import canonical_seed
 
 if TYPE_CHECKING:
+    from capgame.game.headless import RunChoices
     from capgame.game.past import RewindableRun
     from capgame.levels.campaign import CampaignRecord
     from capgame.levels.features import LevelFeature
     from capgame.records.achievements import Achievement
     from capgame.records.best_run import SavedRun, ScoreSample
+    from capgame.records.designs import SavedDesign
+    from capgame.tui.progress.drills import DrillState
     from capgame.views.briefing.chooser import ChooserView, LevelExperience
     from capgame.views.briefing.details import BriefingView
     from capgame.views.home import AchievementView, HomeView, LevelRecord
@@ -53,9 +57,14 @@ def single_level_campaign(level: Level, progress: Progress, *, offer: str = "", 
 
     Under a forced cause it neither reads nor writes their results, which belong to the causes of their seeds.
     """
-    if level.forced is not None:
+    if has_forced_cause(level):
         progress = TemporaryProgress(progress)
     return Campaign(level, progress, offer=offer, seed=seed)
+
+
+def has_forced_cause(level: Level) -> bool:
+    """Return whether a level is to be played under one cause alone. In a drill, that only selects a row."""
+    return level.forced is not None and not level.drill
 
 
 def find_first_level(folders: Sequence[Path] = ()) -> Level:
@@ -78,17 +87,53 @@ class Campaign:
         self, level: Level, progress: Progress, load: Callable[[], Catalogue] | None = None, *, offer: str = "",
         seed: str = "",
     ) -> None:  # fmt: skip
-        self.level, self.progress = level, progress
+        self.progress = progress
+        self._drills: dict[tuple[str, str, str], DrillState] = {}  # by level key, hash and seed
+        self._wanted_scenario = ""  # the row to select when a drill is next used
+        self.level = level
         self.opponent: Opponent | None = None  # replaces the best run as the rival on its night
         self._received: Level | None = None
         self.is_visiting = False  # the level came with another player's run, and is not where this player left off
-        self._load, self._initial_level = load, level
+        self._load, self._initial_level = load, self.level
         self._main_only: Catalogue | None = None  # serves a new player until another level is needed
         self._nights = NightPicker(progress, {self.key: seed} if seed else {})
         self._offers = {self.key: offer} if offer else {}  # the last offer used, by level key
         self._knobs: dict[tuple[str, str], KnobValues] = {}  # the last values used, by level key and offer
         self._placements: dict[str, Placement] = {}  # by level hash; all offers share one
         self._checked_texts: set[tuple[str, str]] = set()  # level keys and hashes
+
+    @property
+    def level(self) -> Level:
+        """The selected level. To select one scenario of a drill is to select the whole drill, and that row."""
+        return self._level
+
+    @level.setter
+    def level(self, level: Level) -> None:
+        self._level = level
+        if level.drill and level.forced is not None and not self.backend:
+            self._level = without_forced_cause(level)
+            self._wanted_scenario = level.forced.name
+
+    @property
+    def drill(self) -> DrillState | None:
+        """The player's work on the selected level, if that is a drill. Real servers play only a single scenario."""
+        if not self.level.drill or self.backend:
+            return None
+        from capgame.tui.progress.drills import DrillState
+
+        seed = self._nights.reserve(self.level)
+        key = self.key, self.level.hash, canonical_seed(seed)
+        if key not in self._drills:
+            self._drills[key] = DrillState(self.level, seed, self.progress)
+        drill = self._drills[key]
+        drill.scenario = self._wanted_scenario or drill.scenario
+        self._wanted_scenario = ""
+        return drill
+
+    @property
+    def shift_level(self) -> Level:
+        """The level that a shift plays: the selected one, or a drill's selected scenario."""
+        return self.drill.night if self.drill else self.level
 
     @property
     def key(self) -> str:
@@ -174,7 +219,7 @@ class Campaign:
         A recording doesn't name the pack of a level that it embeds, so that level is recognized by its hash.
         A level with a forced cause is never theirs, because their version would deal the seed's cause.
         """
-        if level.forced is not None:
+        if has_forced_cause(level):
             return None
         if level.shipped:
             return self._find(level.id)
@@ -183,10 +228,12 @@ class Campaign:
     @property
     def has_unread_forecast(self) -> bool:
         """Whether the next night is a new one, whose forecast the player should see before choosing a strategy."""
-        return reveals_night(self.level) and not self._nights.requested(self.level)
+        return not self.drill and reveals_night(self.level) and not self._nights.requested(self.level)
 
     def next_night(self, wanted: str = "", *, watch: bool = False) -> str:
-        """Return the seed for the next attempt at the selected level."""
+        """Return the seed for the next attempt at the selected level. All shifts of a drill have the same."""
+        if self.drill:
+            return self.drill.seed
         return self._nights.next(self.level, wanted, watch=watch)
 
     async def check_best_run(self) -> None:
@@ -220,6 +267,19 @@ class Campaign:
         return with_placement(strategy, knobs, self.placement)
 
     @property
+    def design(self) -> RunChoices:
+        """The selected offer with its knobs and placement, in canonical form."""
+        from capgame.analyses.plays import canonical_choices
+        from capgame.game.headless import RunChoices
+
+        return canonical_choices(self.level, RunChoices(self.offer, knobs=tuple(self.knobs(self.offer).items())))
+
+    @property
+    def saved_designs(self) -> list[SavedDesign]:
+        """The selected level's best and latest designs, oldest first."""
+        return self.results.designs(self.key)
+
+    @property
     def placement(self) -> Placement:
         """Where the player has put the level's machines; empty if it has no placement."""
         rules = self.level.placement
@@ -241,14 +301,20 @@ class Campaign:
         position = {} if self.is_visiting else {LAST_LEVEL_SAVE_KEY: self.key}
         self.progress.choose(**{PLANS_SAVE_KEY: plans, **position})
 
+    def opponent_on(self, night: str) -> Opponent | None:
+        """Return the other player's run that a shift on this night can be compared with."""
+        return self.opponent and self.opponent.on_night(self.shift_level, night)
+
     def race(self, night: str) -> Race:
         """Return the rival for the next run: the opponent on their night, otherwise the best run."""
         from capgame.records.best_run import parse_samples, parse_saved_moves
         from capgame.views.race import Race
 
-        if self.opponent is not None and self.opponent.played_same_night(self.level, night):
-            plan = {"night": night, "offer": self.opponent.result.offer, "knobs": self.opponent.run.plan_knobs}
-            return self.opponent.race(alike=self._matches_plan(plan, night))
+        if opponent := self.opponent_on(night):
+            plan = {"night": night, "offer": opponent.result.offer, "knobs": opponent.run.plan_knobs}
+            return opponent.race(alike=self._matches_plan(plan, night))
+        if self.drill:  # the best run is a whole drill, and not a shift
+            return Race()
         best = self._best_course()
         same_plan = self._matches_plan(best.get("run"), night)
         name = _rival_name(self.level, best, night)
@@ -310,7 +376,7 @@ class Campaign:
         from capgame.game.runs import PlannedRun
 
         best = self.best_run
-        if best is None or self.backend or not self._nights.allows(best.choices.seed):
+        if best is None or self.backend or self.drill or not self._nights.allows(best.choices.seed):
             return None
         try:
             run = RewindableRun.of(PlannedRun(self.level, best.choices))
@@ -400,16 +466,25 @@ class Campaign:
         self, result: RunResult, course: Sequence[ScoreSample] | None, *, went_back: bool = False
     ) -> tuple[Achievement, ...]:
         """Record a finished run and return the achievements that it newly earned."""
-        from capgame.levels.campaign import OWN_LEVELS
+        from capgame.game.runs import ScoredRun
+        from capgame.records.runbook import design_of_shift
 
-        self.progress.record(result, went_back=went_back, key=self.key, is_editable=not self.level.shipped)
+        design = design_of_shift(ScoredRun(self.level, result)) if self.level.placement else None
+        is_editable = not self.level.shipped
+        self.progress.record(result, went_back=went_back, key=self.key, is_editable=is_editable, design=design)
         if course is not None and (not went_back or self.results.best_went_back(self.key)):
             self.save_course(result, course)
+        self.register_own_level()
+        return () if self.level.is_attack else self.award_achievements(result)
+
+    def register_own_level(self) -> None:
+        """Add the selected level to the player's own, if it is in no pack."""
+        from capgame.levels.campaign import OWN_LEVELS
+
         if self.current_list == OWN_LEVELS:
             from capgame.playground.own_levels import register_played_level
 
             register_played_level(self.progress, self.level)
-        return () if self.level.is_attack else self.award_achievements(result)
 
     def award_achievements(self, result: RunResult) -> tuple[Achievement, ...]:
         """Save and return the achievements newly earned by the run just recorded."""

@@ -62,6 +62,12 @@ class LastAttempts:
         """Return the best result with each strategy and set of knobs; none if the level has no placement."""
         return list(self._designs.get(_key(level, night), {}).values())
 
+    def set_plan(self, level: Level, night: str, offer: str, moves: TimedMoves, placement: Placement) -> None:
+        """Make the moves of an earlier, finished run the plan for the next attempt with its offer."""
+        key = _key(level, night)
+        self._seen_us[key] = level.duration_us
+        self._plans[*key, offer] = Retry(moves, placements={move.text: placement for _, move in moves})
+
     def record(
         self,
         level: Level,

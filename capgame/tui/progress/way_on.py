@@ -10,6 +10,7 @@ from capgame.levels.level import Level
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.endings import ends_act
 
+SIDE_LEVEL_KEYS = "x", "z"  # any further side levels are offered once these are won
 _HOME_LABEL = tr_lazy("game.what-is-left")
 
 
@@ -21,6 +22,9 @@ class WayOn:
     next_level: str = ""
     ends_act: bool = False
     side_levels: tuple[Level, ...] = ()
+
+
+BACK_TO_TABLE = WayOn(tr_lazy("drill.key-table"))  # after a shift in a drill, whose own screen leads on
 
 
 def find_way_on(campaign: Campaign, *, owes_tutorial: bool) -> WayOn:

@@ -31,8 +31,8 @@ class RealCampaign(Campaign):
             moves=spec.offered(level.moves),
         )
         offer = offer if offer in names else choose_offer(level, backend, seed)
-        super().__init__(playable, TemporaryProgress(progress), offer=offer)
         self.backend = backend
+        super().__init__(playable, TemporaryProgress(progress), offer=offer)
         self._nights = FixedNightPicker(seed or level.seed)  # another night may have an unsupported fault
 
     def adopt_knobs(self, offer: str, knobs: KnobValues) -> None:

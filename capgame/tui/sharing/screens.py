@@ -55,7 +55,7 @@ def share_screen(run: ScoredRun, went_back: bool | None = None) -> ShareScreen:
 async def _replay_and_copy_code(screen: ShareScreen, run: ScoredRun, went_back: bool | None) -> None:
     """Play the run again with all its final reads, which a code's digest covers."""
     sessions: list[Session] = []
-    task = asyncio.ensure_future(run_in_thread(run.planned.play, begun=sessions.append))
+    task = asyncio.ensure_future(run_in_thread(run.requested.play, begun=sessions.append))
     while not (await asyncio.wait([task], timeout=PROGRESS_INTERVAL_S))[0]:
         progress = tr("game.replayed-to", time=format_clock(sessions[0].now if sessions else 0, tenths=False))
         screen.show_view(CodeView(tr("shared.title"), CodeState.PLAYING, (tr("game.making-code"), progress)))

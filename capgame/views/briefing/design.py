@@ -53,6 +53,7 @@ class DesignView:
     fault_index: int | None  # among the forecast's faults
     has_sides: bool  # that fault cuts some link
     crossable: frozenset[tuple[int, int]] = frozenset()  # the ends of the cut links that customers can still cross
+    is_fixed: bool = False  # the player can't move the machines
 
     @property
     def unplaced(self) -> int:
@@ -66,10 +67,13 @@ def design_view(
     plans: Sequence[RegionPlan],
     scene: FaultScene | None,
 ) -> DesignView:
-    """Return the map of a placement, which may lack some machines. `config` is None until an offer is selected."""
+    """Return the map of a placement, which may lack some machines. `config` is None until an offer is selected.
+
+    A level without placement has its own layout.
+    """
     rules = tonight.placement
-    assert rules is not None, "the level must have placement"
-    level = with_layout(tonight, placement)
+    level = with_layout(tonight, placement) if rules else tonight
+    limits = dict(rules.limits) if rules else {}
     geography = build_geography(level)
     leader = _first_leader(config, placement, level.cluster.nodes)
     is_leaderless = config is not None and config.strategy.leaderless
@@ -84,7 +88,7 @@ def design_view(
             DesignRegion(
                 name=region.name,
                 machines=tuple(PlacedMachine(node, node == leader, damage.marks.get(node)) for node in region.nodes),
-                limit=dict(rules.limits).get(region.name),
+                limit=limits.get(region.name),
                 rates=_rates(plan.load, scene),
                 served_by=served_by,
                 round_trip_us=geography.client_rtt_us.get((region.name, served_by), 0),
@@ -95,12 +99,13 @@ def design_view(
     return DesignView(
         regions=tuple(regions),
         links=links,
-        machines=rules.machines,
+        machines=rules.machines if rules else len(level.cluster.nodes),
         has_leader=bool(config and config.design and config.design.roles),
         fault=_describe_scene(scene, level.cluster.topology, target, is_leaderless=is_leaderless) if scene else "",
         fault_index=scene.index if scene else None,
         has_sides=bool(damage.cut),
         crossable=crossable,
+        is_fixed=rules is None,
     )
 
 
@@ -108,6 +113,8 @@ def _first_leader(config: RunConfig | None, placement: Placement, nodes: Sequenc
     """Return the node that would lead first under `placement`; "" if none does or it is elected."""
     if config is None or not nodes:
         return ""
+    if config.level.placement is None:
+        return config.strategy.first_leader(config.knobs, nodes)
     design = resolve_design(config.level, config.strategy, config.settings | {PLACE: placement}, {})
     chosen = [design.node_for(role) for role in design.roles]
     return chosen[0] if chosen and chosen[0] else config.strategy.first_leader(config.knobs, nodes)
@@ -181,9 +188,9 @@ def _describe_scene(scene: FaultScene, topology: Topology, target: str, *, is_le
         notes.append(tr("placement.hits-no-machine"))
     elif scene.follows_leader:
         notes.append(tr("placement.hits-first-node" if is_leaderless else "placement.hits-leader", node=target))
-    if len(scene.faults) > 1:
+    if len(scene.faults) > 1 and not scene.description:
         notes.append(tr("placement.with-others", faults=_list_faults(scene.faults[1:], topology, target)))
-    return join_sentences(scene.coming.sentence, *notes)
+    return join_sentences(scene.description or scene.coming.sentence, *notes)
 
 
 def _list_faults(faults: Sequence[Fault], topology: Topology, target: str) -> str:

@@ -128,9 +128,7 @@ def briefing_view(
         best=best,
         night=night,
         last_night=last,
-        regions=tuple(
-            RegionPlan(region.name, region.nodes, _load_steps(known, region.name)) for region in level.cluster.regions
-        ),
+        regions=region_plans(replace(level, causes=known.causes)),
         distances=_distance_views(level),
         duration=level.duration_us,
         commonest_operation=_commonest_operation(level),
@@ -151,6 +149,13 @@ def briefing_view(
         ),
         par=par_moves(level) if won else None,
     )  # fmt: skip
+
+
+def region_plans(level: Level) -> tuple[RegionPlan, ...]:
+    """Return the regions, with the request rates that any of the level's causes may bring."""
+    return tuple(
+        RegionPlan(region.name, region.nodes, _load_steps(level, region.name)) for region in level.cluster.regions
+    )
 
 
 def changing_crowds(brief: BriefingView) -> ForecastView:

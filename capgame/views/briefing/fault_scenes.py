@@ -27,6 +27,7 @@ class FaultScene:
     coming: ComingFault
     faults: tuple[Fault, ...]  # it, and then the others that are sure to be under way
     is_certain: bool
+    description: str = ""  # of all its faults together, if the level has one
 
     @property
     def follows_leader(self) -> bool:

@@ -28,7 +28,7 @@ from capgame.levels.campaign import position_label
 from capgame.levels.level import Level
 from capgame.levels.nights import night_cause
 from capgame.levels.offer_names import display_order, offer_names_by_product
-from capgame.levels.scenarios import scenario_names
+from capgame.levels.scenarios import is_named_after_target, scenario_names
 from capgame.levels.sections.offers import Offer
 from capgame.values.units import WHOLE_PPM
 from capgame.views.account.items import ItemView
@@ -207,6 +207,7 @@ def debrief_view(
     outcome = TrialOutcome(result)
     first_win = result.won and best is None and not (watched or run.chosen_cause)
     offers = offer_views(run, unlocked, fresh=first_win)
+    has_cause_sentence = bool(level.causes) and not is_named_after_target(level)
     return DebriefView(
         title=tr_prose(level.title),
         level_number=position_label(level),
@@ -244,7 +245,7 @@ def debrief_view(
         offers=offers,
         hints=tuple(map(tr_prose, level.hints)),
         achievements=achievements,
-        cause=tr_prose(night_cause(level, result.seed).was) if level.causes else "",
+        cause=tr_prose(night_cause(level, result.seed).was) if has_cause_sentence else "",
         other_causes=max(0, len(scenario_names(level)) - 1),
         forced_cause=run.chosen_cause,
         rewound=went_back,

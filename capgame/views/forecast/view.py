@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from capgame.i18n import tr
 from capgame.levels.sections.forecast import CrowdStep
@@ -49,6 +49,10 @@ class ForecastView:
     is_selectable: bool = False  # a click on a fault draws it on the map
     selected: int | None = None  # the index of that fault
     regions: tuple[str, ...] = ()  # all of them, in the map's order
+
+    def without_steady_crowds(self) -> ForecastView:
+        """Return the forecast for a page whose map shows the rates that never change."""
+        return replace(self, crowds=tuple((region, steps) for region, steps in self.crowds if len(steps) > 1))
 
 
 def format_times(times: TimeRange) -> str:

@@ -6,6 +6,7 @@ from contextlib import suppress
 
 from capgame.errors import BadInput
 from capgame.game.results.schema import RunResult
+from capgame.game.runs import PlannedRun
 from capgame.levels.catalogue import load_all_editions
 from capgame.levels.level import Level
 from capgame.records.best_run import SavedRun
@@ -20,7 +21,7 @@ def replay_best_run(best: SavedRun, level: Level) -> tuple[Level, RunResult | No
     today: RunResult | None = None
     for edition in load_all_editions(level):
         with suppress(BadInput):
-            result = best.choices.run(edition).result
+            result = PlannedRun(edition, best.choices).play().result
             if result.score == best.score:
                 return edition, result
             today = result if edition is level else today

@@ -7,11 +7,11 @@ from dataclasses import replace
 from capgame.errors import CapgameError, Undecided
 from capgame.game.results.schema import RunResult
 from capgame.game.runs import ScoredRun
-from capgame.i18n import join_sentences, tr
+from capgame.i18n import tr
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import without_later_codes
 from capgame.records.share_text import format_outcome
-from capgame.views.rival import describe_drill_challenge, describe_target
+from capgame.views.rival import describe_target
 from capgame.views.share_code import (
     PASTED_CODE_NAME,
     CodeState,
@@ -64,7 +64,6 @@ def replayed_code_view(
     from capgame.records.verification import load_replay_level, older_rules_notice
 
     notice = older_rules_notice(replay, result)
-    message = join_sentences(message, describe_drill_challenge(result))
     view = code_verdict_view(0 if verified else Undecided.exit_code, result, f"{notice}\n{message}")
     outcome = format_outcome(result.outcome, result.stars, result.score, went_back=bool(replay.went_back))
     facts = result_facts(result, replay.went_back)

@@ -37,8 +37,8 @@ def no_decision_left(session: Session) -> bool:
 
 
 def can_redesign(session: Session) -> bool:
-    """Return whether the player placed the machines, and the clock has yet to start."""
-    return session.level.placement is not None and not session.now
+    """Return whether the shift came from a design or a drill's table, and its clock has yet to start."""
+    return (session.level.placement is not None or session.level.drill) and not session.now
 
 
 def is_only_watching(session: Session) -> bool:

@@ -1,0 +1,70 @@
+"""The designs that a save keeps for a level."""
+
+import json
+from copy import deepcopy
+from dataclasses import replace
+
+import pytest
+
+from capgame.game.headless import RunChoices
+from capgame.records.designs import DESIGNS_KEY, KeptMove, SavedDesign, add_design, read_designs
+from capgame.records.progress import Progress
+from capgame.records.save_merge import merge_saves
+from tests.support.drills import NAMED_CAUSES, level_of
+from tests.support.players import playing
+
+
+def design(number, score, *moves):
+    return SavedDesign("raft", (("place", f"east:{number}"),), "KIWI", moves, int(score >= 500), score)
+
+
+def entry_with(*designs):
+    entry = {}
+    for each in designs:
+        add_design(entry, each)
+    return json.loads(json.dumps(entry, sort_keys=True))
+
+
+def test_the_best_design_outlasts_the_five_latest():
+    designs = [design(number, score) for number, score in enumerate((100, 800, 300, 400, 510, 200, 700, 250))]
+    assert read_designs(entry_with(*designs)) == [designs[1], *designs[3:]]
+
+
+def test_a_worse_runbook_replaces_that_of_its_design_unless_that_is_the_best():
+    move = KeptMove("page 1 + 2s route eu n1", "west-down", (("west", 2), ("east", 3)))
+    best, other = design(1, 900, move), design(2, 600, move)
+    later = [replace(best, runbook=(), score=550), replace(other, runbook=(), score=520)]
+    assert read_designs(entry_with(best, other, *later)) == [best, *later]
+
+
+def test_a_merge_keeps_the_best_of_both_saves_and_changes_nothing_the_second_time():
+    local = [design(number, 600) for number in range(5)]
+    imported = [design(7, 900), design(8, 100)]
+    ours, theirs = ({"levels": {"drill": entry_with(*designs)}} for designs in (local, imported))
+    merged = merge_saves(ours, deepcopy(theirs))
+    assert read_designs(merged["levels"]["drill"]) == [imported[0], *local]
+    assert merge_saves(deepcopy(merged), theirs) == merged
+
+
+@pytest.mark.parametrize(
+    "damage", [{"knobs": []}, {"score": "9"}, {"stars": -1}, {"moves": [{"move": 3}]}, {"moves": 7}, {"offer": None}]
+)
+def test_a_malformed_design_is_skipped(damage):
+    entry = entry_with(design(1, 600), design(2, 700))
+    entry[DESIGNS_KEY][0] |= damage
+    assert read_designs(entry) == [design(2, 700)]
+
+
+@pytest.mark.slow
+async def test_an_ordinary_levels_design_comes_back_with_its_night_and_its_moves(tmp_path):
+    level = level_of(NAMED_CAUSES)
+    first = RunChoices("raft", "OAK", (("place", "2-2-1"),), ("4s route eu n1",))
+    for choices in (first, RunChoices("majority", "ELM")):
+        async with playing(tmp_path, level=level, skip_home=True, analysed=False) as player:
+            await player.end_with(choices.run(level).result)
+    assert len(Progress(tmp_path).for_text(level).designs(level.id)) == 2
+    async with playing(tmp_path, level=level, skip_home=True, analysed=False) as player:
+        await player.press("m", "down", "enter", "enter")
+        config = player.shift.config
+        assert (config.offer.name, config.seed, [count for _, count in config.placement]) == ("raft", "OAK", [2, 2, 1])
+        assert [(at, move.text) for at, move in player.shift.attempt.plan.moves] == [(4_000_000, "route eu n1")]
