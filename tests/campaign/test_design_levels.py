@@ -1,4 +1,4 @@
-"""The main line's shape, and the four levels in which the player designs the cluster."""
+"""The main line's shape, and the four levels in which the player designs the cluster for one night."""
 
 from functools import cache
 from itertools import pairwise
@@ -55,21 +55,23 @@ def designs(level):
                 yield RunChoices(offer.name, level.seed, tuple(sorted((place, *leader))))
 
 
-def test_the_line_is_short_and_has_a_design_early_and_last():
+def test_the_line_is_short_and_has_a_design_and_then_a_drill_early():
     ids = [level.id for level in line()]
     assert len(ids) <= 14
-    assert [level.id for level in line() if level.placement] == DESIGNED
-    assert ids.index(DESIGNED[0]) < 4
-    assert ids[-1] == DESIGNED[-1]
+    assert [level.id for level in line() if level.placement][:2] == ids[3:5] == ["moving-day", "fire-drill"]
+    assert [level.id for level in line() if level.drill][:2] == ["fire-drill", "second-opinion"]
 
 
 @pytest.mark.slow
 def test_two_levels_in_a_row_never_have_one_winning_offer():
+    """Where the player sets a knob such as W, each of its values counts as an offer."""
+
     def has_choice(level):
         if len(winning_offers(level)) > 1:
             return True
         results = (RunChoices.of_play(play).run(level, traced=False).result for play in level.plays)
-        return len({result.offer for result in results if result.won}) > 1
+        wins = [result for result in results if result.won]
+        return len({(result.offer, *map(result.knobs.get, level.plan_knobs)) for result in wins}) > 1
 
     choices = [(level.id, has_choice(level)) for level in line()]
     assert [(one[0], other[0]) for one, other in pairwise(choices) if not (one[1] or other[1])] == []

@@ -73,9 +73,9 @@ def claims_a_win(play):
 def test_moves_come_early_and_often_and_each_balance_level_follows_its_lesson():
     levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
     line, ids = main_line(levels), [level.id for level in in_map_order(levels)]
-    assert [level.number for level in levels] == list(range(1, 31))
+    assert [level.number for level in levels] == list(range(1, len(levels) + 1))
     assert [level.act for level in in_map_order(levels)] == sorted(level.act for level in levels)
-    assert [level.id for level in line if not reference_play(level).moves] == ["sold-out"]
+    assert [level.id for level in line if not (level.drill or reference_play(level).moves)] == ["sold-out"]
     assert [level.id for level in line].index("overbooked") < 4
     assert all(ids.index(teacher) < ids.index(name) for name, teacher in TAUGHT_BY.items())
 

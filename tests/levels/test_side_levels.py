@@ -79,6 +79,7 @@ def test_a_users_copy_of_an_on_call_level_keeps_its_place(tmp_path):
 def test_after_the_main_campaigns_line_only_a_player_in_a_side_level_resumes_with_one():
     levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
     stars = {level.id: 1 for level in main_line(levels)}
-    assert level_to_resume(levels, CampaignRecord(stars, last="aftershocks")).id == "aftershocks"
+    finale = main_line(levels)[-1]
+    assert level_to_resume(levels, CampaignRecord(stars, last=finale.id)) == finale
     past = CampaignRecord({**stars, "the-like-button": 1}, last="the-like-button")
     assert level_to_resume(levels, past).id == "nothing-is-broken"

@@ -16,7 +16,7 @@ from capgame.records.progress import BestRun, LevelStats, Progress
 from capgame.records.save_file import COUNTER_KEYS, SAVE_FILE_NAME
 from capgame.runtime import files
 from capgame.runtime.saves_folder import saves_folder
-from tests.released.unlock_rules import FIRST_ORDER, ON_CALL_ACTS, SECOND_ORDER, open_on_line
+from tests.released.unlock_rules import FIRST_ORDER, FOURTH_ORDER, ON_CALL_ACTS, SECOND_ORDER, THIRD_ORDER, open_on_line
 from tests.support.quotes import QuotableText, quote
 from tests.support.results import make_result
 
@@ -259,7 +259,9 @@ def test_released_save_opens_with_all_its_progress(tmp_path: Path, commit: str, 
     pairs = [pair for act in ON_CALL_ACTS for pair in pairwise(act.split())]
     after_a_win = {later for earlier, later in pairs if levels.get(earlier, {}).get("stars")}
     opened = set(json.loads(text).get("opened", before_acts)) | began_an_act | after_a_win
-    assert progress.opened == opened | open_on_line({"levels": levels, "opened": opened})
+    for order in (THIRD_ORDER, FOURTH_ORDER):
+        opened |= open_on_line(order, {"levels": levels, "opened": opened})
+    assert progress.opened == opened
     assert set(progress.achievements) == set(json.loads(text).get("deeds", {}))
     for level, entry in levels.items():
         assert progress.best(level) == LevelStats(*(entry[name] for name in COUNTER_KEYS))
