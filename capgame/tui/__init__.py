@@ -5,8 +5,8 @@ Start with `app/application.py` (the app and its shared services), `app/navigati
 
 - `viewers`: standalone screens for `check --look` and `replay --look`.
 - `app`: the Textual app, navigation, the command palette and the settings screen.
-- `home`, `briefing`, `puzzles`, `week`, `playground`, `editor`, `debrief`, `shift`, `sharing`, `lookback`: one
-  feature each. They ask the app for another screen by posting one of `messages`.
+- `home`, `drill`, `briefing`, `puzzles`, `week`, `playground`, `editor`, `debrief`, `shift`, `sharing`, `lookback`:
+  one feature each. They ask the app for another screen by posting one of `messages`.
 - `widgets`: base screens, the canvas widget, themes and the clipboard.
 - `engine`: advancing, pausing and rewinding a run in real time, and the scheduler of background jobs.
 - `progress`, `preferences`: the player's campaign state and settings.

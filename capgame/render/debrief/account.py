@@ -43,15 +43,7 @@ def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None, r
     items = leading_items(report.items)
     shows_data = outcome is not None and outcome.has_harmed_data and (not items or items[0].is_wrong_answer)
     blocks = _blocks_with_omitted(canvas, report, remark, DATA_ROWS if shows_data else 0)
-    y = 0
-    for block in blocks:
-        for row, line in enumerate(block.lines):
-            canvas.put(block.indent, y + row, line, block.colour)
-        if block.heads:
-            index = report.items.index(block.heads)
-            _decorate_heading(canvas, y, block.heads, block.lines[0])
-            canvas.set_click_target(Rect(0, y, canvas.width, len(block.lines)), ("item", str(index)))
-        y += len(block.lines)
+    y = _draw_blocks(canvas, report, blocks)
     # The picture waits for the causes, which would push it down.
     if outcome is not None and shows_data and y < canvas.height and not report.is_account_pending:
         picture = canvas.blank(canvas.width, canvas.height - y)
@@ -60,9 +52,10 @@ def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None, r
     return _shown_items(blocks)
 
 
-def account_height(canvas: Canvas, report: DebriefView) -> int:
-    """Return how many of the canvas's rows the account's text would use."""
-    return sum(len(block.lines) for block in _blocks_with_omitted(canvas, report, "", 0))
+def draw_main_reason(canvas: Canvas, report: DebriefView, remark: str = "") -> tuple[list[ItemView], int]:
+    """Draw as much of the account as fits, and don't count the rest. Return the items and the number of rows drawn."""
+    blocks = _choose_blocks(canvas, report, remark, picture_rows=0)
+    return _shown_items(blocks), _draw_blocks(canvas, report, blocks)
 
 
 def item_row(view: ItemView, example: str, *, is_selected: bool) -> StyledText:
@@ -78,6 +71,19 @@ def item_row(view: ItemView, example: str, *, is_selected: bool) -> StyledText:
     ]
 
 
+def _draw_blocks(canvas: Canvas, report: DebriefView, blocks: Sequence[_Block]) -> int:
+    y = 0
+    for block in blocks:
+        for row, line in enumerate(block.lines):
+            canvas.put(block.indent, y + row, line, block.colour)
+        if block.heads:
+            index = report.items.index(block.heads)
+            _decorate_heading(canvas, y, block.heads, block.lines[0])
+            canvas.set_click_target(Rect(0, y, canvas.width, len(block.lines)), ("item", str(index)))
+        y += len(block.lines)
+    return y
+
+
 def _blocks_with_omitted(canvas: Canvas, report: DebriefView, remark: str, picture_rows: int) -> list[_Block]:
     """Return the blocks that fit, with a line on what the other items hold. If that is little, it takes no row away."""
     blocks = _choose_blocks(canvas, report, remark, picture_rows)
@@ -90,6 +96,8 @@ def _blocks_with_omitted(canvas: Canvas, report: DebriefView, remark: str, pictu
     if is_full:
         blocks = _choose_blocks(canvas.blank(canvas.width, canvas.height - 1), report, remark, picture_rows)
     shown = _shown_items(blocks)
+    if len(shown) == len(report.items):  # a sentence has made way for the other items
+        return blocks
     text = first_that_fits(
         canvas.width - INDENT,
         describe_omitted(report.items, shown),
@@ -122,6 +130,9 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, remark: str, picture_row
     picture = _Block([""] * picture_rows, palette.text)
 
     chosen = [counts, *headings[:1]]  # even if they don't fit
+    room = canvas.height - sum(len(block.lines) for block in chosen)
+    if details and len(details[0].lines) > room > 0:  # the main reason's first sentences are better than none
+        details[0] = _Block(wrap_whole_sentences(items[0].detail, width - INDENT, room), palette.data, INDENT)
     foremost = [hidden_cause, *details[:1]]
     if items and items[0].item.blames_design:  # it says what to change
         foremost.reverse()
@@ -134,10 +145,6 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, remark: str, picture_row
         is_orphan = block in requires and requires[block] not in chosen
         if has_room and not is_orphan:
             chosen.append(block)
-    spare_rows = canvas.height - sum(len(block.lines) for block in chosen)
-    if details and details[0] not in chosen and spare_rows > 0:  # its first sentences are better than empty rows
-        details[0] = _Block(wrap_whole_sentences(items[0].detail, width - INDENT, spare_rows), palette.data, INDENT)
-        chosen.append(details[0])
 
     in_order = [hidden_cause, counts]
     for heading, detail in zip(headings, details, strict=True):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 
 from textual.app import ComposeResult
@@ -11,7 +12,7 @@ from capgame.i18n import tr
 from capgame.render.briefing.design_map import DesignCursor, draw_design_map
 from capgame.render.briefing.scenario_table import ScenarioTable, draw_scenario_table
 from capgame.render.canvas import Canvas, Span
-from capgame.render.debrief.account import account_height, draw_account
+from capgame.render.debrief.account import draw_main_reason
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.timeline.forecast import draw_forecast
 from capgame.render.timeline.result import draw_shift_overview
@@ -51,6 +52,7 @@ class DrillPage(ChoicePage):
 
     def show_table(self, table: ScenarioTable) -> None:
         self._table.update(partial(draw_scenario_table, table=table))
+        self.set_class(any(row.result for row in table.rows), "-has-results")
         entries = table.rows[table.selected].runbook
         self._runbook.display = bool(entries)
         self._runbook.update(_runbook_text(entries))
@@ -78,17 +80,22 @@ class DrillPage(ChoicePage):
         """Draw the account, and have the timeline mark only the items for which there was room."""
         if self._report is None:
             return 0
-        if not canvas.height:
-            return account_height(canvas.blank(canvas.width, REASON_ROWS_MAX), self._report)
-        shown = draw_account(canvas, self._report, None)
+        report = replace(self._report, cause="")  # the map's heading has it
+        area = canvas if canvas.height else canvas.blank(canvas.width, REASON_ROWS_MAX)
+        shown, height = draw_main_reason(area, report, _victim(report))
         if shown != self._marked:
             self._marked = shown
             self._night.call_later(self._night.update)
-        return canvas.height
+        return height
 
     def _draw_night(self, canvas: Canvas) -> None:
         if self._report is not None:
             draw_shift_overview(canvas, self._report, self._marked)
+
+
+def _victim(report: DebriefView) -> str:
+    """Return the example of the main harm, if that is a wrong answer."""
+    return report.examples[0] if report.items and report.items[0].is_wrong_answer else ""
 
 
 def _runbook_text(entries: Sequence[RunbookEntry]) -> StyledText:

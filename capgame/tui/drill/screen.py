@@ -6,16 +6,14 @@ from dataclasses import replace
 
 from textual.binding import Binding
 
-from capgame.analyses.account.items import Account
 from capgame.analyses.reruns.jobs import Worker, job
-from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
-from capgame.game.runs import PlannedRun, ScoredRun
-from capgame.game.scenarios import in_each_scenario
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.levels.index import level_key
 from capgame.levels.paging import console_opens_at
 from capgame.records.best_known import BEST_KNOWN_MARK
+from capgame.render.actions import WATCH
 from capgame.render.briefing.design_map import DesignCursor
 from capgame.render.briefing.scenario_table import SCENARIO_TARGET, ScenarioTable
 from capgame.render.canvas import ClickTarget, Span
@@ -24,16 +22,18 @@ from capgame.render.debrief.result import outcome_tag
 from capgame.render.flow import StyledText, join_styled
 from capgame.tui.briefing.planning import MAP_ROW
 from capgame.tui.briefing.screen import BriefingScreen, Page
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.debrief.case_screen import CaseScreen
+from capgame.tui.debrief.examples import Examples
 from capgame.tui.drill.page import DrillPage
 from capgame.tui.engine.scheduler import JobClient, Priority
-from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, ResumeRun, StartShift
+from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, StartShift
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.way_on import SIDE_LEVEL_KEYS, WayOn, find_way_on
 from capgame.values.seed import canonical_seed
 from capgame.views.briefing.design import design_view
-from capgame.views.debrief.view import DebriefView, debrief_view
 from capgame.views.drill import RunbookEntry, ScenarioRow, preview_scenario, runbook_entries, scenario_row
-from capgame.views.playback.result import ResultAccount, account_for_result, warm_up
+from capgame.views.playback.result import warm_up
 from capgame.views.race import Opponent
 from capgame.views.rival import describe_race
 
@@ -70,8 +70,7 @@ class DrillScreen(BriefingScreen):
         self.plan.first_row = self.plan.knob_index = MAP_ROW  # the table has the focus, even without placement
         self._owes_tutorial = owes_tutorial
         self._onward: WayOn | None = None  # known once the drill is won
-        self._explained: RunResult | None = None  # the scenario that `_report` is about
-        self._report: DebriefView | None = None
+        self._analysis: DebriefAnalysis | None = None  # of the selected scenario, once that has a result
         self._follows_worst = False  # the test's end selects the worst row, unless the player has selected one since
         self._shows_lesson = False
 
@@ -162,6 +161,8 @@ class DrillScreen(BriefingScreen):
                 return on_choice
             case "clear_moves":
                 return on_choice and any(kept.scenario == self.drill.scenario for kept in self.drill.runbook)
+            case "watch":
+                return on_choice and self._analysis is not None and bool(self._analysis.report.items)
             case "go_on":
                 return self._is_won
             case "side_level":
@@ -173,6 +174,10 @@ class DrillScreen(BriefingScreen):
             return None if self._is_current else ("↵", tr("drill.key-test"))
         if str(binding.id).startswith("drill."):
             return self._drill_hint(binding) if self.page is Page.CHOICE else None
+        if binding.id == "plan.page_down" and self.body.show_vertical_scrollbar and not self._is_current:
+            return "pagedown", tr("keys.scroll")
+        if binding.id == "plan.watch":
+            return WATCH if self._is_current and (self.is_wide or not self._can_go_on) else None
         if self.page is not Page.CHOICE or binding.id in ("plan.rival", "plan.help"):
             return super().key_hint(binding)
         return self._choice_hint(binding)
@@ -217,7 +222,7 @@ class DrillScreen(BriefingScreen):
         return self._onward
 
     def retranslate(self) -> None:
-        self._explained = None
+        self._explain(None)
         super().retranslate()
 
     def _show_choice(self) -> None:
@@ -233,8 +238,9 @@ class DrillScreen(BriefingScreen):
         page.show_table(ScenarioTable(rows, self._product.limits, selected, has_focus, not self._is_current))
         if drill.test is not None and drill.test.choices.offer == self._campaign.selected_offer:
             self._explain(drill.test.results.get(drill.scenario))
-            page.show_result(self._report, self._lesson_text())
+            page.show_result(self._analysis and self._analysis.report, self._lesson_text())
         else:
+            self._explain(None)
             page.show_forecast(preview.forecast)
         page.show_offers(self._product, plan.chooser, plan.briefing, plan.knob_index, nudge=self._nudge)
         if self._rival:
@@ -260,24 +266,15 @@ class DrillScreen(BriefingScreen):
         )
 
     def _explain(self, result: RunResult | None) -> None:
-        """Make `_report` that of a scenario's result, and have its account worked out."""
-        if result is self._explained:
+        """Make `_analysis` that of a scenario's result, and have its account worked out."""
+        if result is (self._analysis and self._analysis.result):
             return
-        self._explained = result
-        self._report = None
+        self._analysis = None
         self.workers.cancel_group(self, "account")
         if result is not None:
-            run = ScoredRun(self.drill.level, result)
-            self._report = _scenario_report(run, Account(is_complete=False))
-            self.run_worker(self._load_account(run), group="account", exit_on_error=False)
-
-    async def _load_account(self, run: ScoredRun) -> None:
-        def show(found: ResultAccount | None) -> None:
-            is_same_run = found is not None and found.history_digest == run.result.history_digest
-            self._report = _scenario_report(run, found.account if found and is_same_run else Account())
-            self._show()
-
-        show(await self._later_jobs.submit(job(account_for_result, run.planned, None), show))
+            self._analysis = DebriefAnalysis(ScoredRun(self.drill.level, result), best=None, unlocked=())
+            account = self._analysis.load_account(self._later_jobs, self._show)
+            self.run_worker(account, group="account", exit_on_error=False)
 
     @property
     def _later_jobs(self) -> JobClient:
@@ -336,17 +333,9 @@ class DrillScreen(BriefingScreen):
             self._test(follow_worst=False)
 
     def action_watch(self) -> None:
-        """Play the selected scenario back, with its moves. The player may take over."""
-        from capgame.tui.debrief.what_if_screen import watch_run
-
-        if not self._check_plan_complete():
-            return
-        scenarios = in_each_scenario(self.drill.level, self.drill.choices(self.plan.design))
-        choices = next(choices for choices in scenarios if choices.cause == self.drill.scenario)
-        run = RewindableRun.of(PlannedRun(self.drill.level, choices))
-        watch_run(
-            self, run, 0, lambda played, takeover: self.post_message(ResumeRun(played, takeover, is_other_run=True))
-        )
+        """Play an example of the selected scenario's main harm."""
+        assert self._analysis is not None, "the key works only on a row with a result"
+        self.app.push_screen(CaseScreen(Examples(self._analysis, None)))
 
     def action_share(self) -> None:
         """Share the test on screen, or without one the best."""
@@ -403,7 +392,3 @@ class DrillScreen(BriefingScreen):
         self._select_scenario(self.drill.scenarios.index(name))
         if clicks > 1:
             self.action_go_on_call()
-
-
-def _scenario_report(run: ScoredRun, account: Account) -> DebriefView:
-    return replace(debrief_view(run, account=account), cause="")  # the map's heading has it
