@@ -5,8 +5,15 @@ import json
 import pytest
 
 import capgame
+from capgame.analyses.drills import scenario_jobs
+from capgame.analyses.reruns.steps import finish
+from capgame.cli.commands import try_run
 from capgame.errors import NotVerified
+from capgame.game.headless import RunChoices
+from capgame.game.runs import PlannedRun
+from capgame.game.scenarios import drill_result
 from capgame.i18n import tr
+from capgame.levels.scenarios import without_forced_cause
 from capgame.records.progress import Progress
 from capgame.records.share_code import decode_run
 from tests.support.command import capgame as command
@@ -100,14 +107,29 @@ def test_drills_that_differ_outside_their_worst_scenario_are_not_called_identica
 
 
 @pytest.mark.parametrize("cause", [None, "east-down"])
-def test_only_a_single_scenario_is_raced_and_compared_with_other_plays(tmp_path, cause):
-    is_whole = cause is None
-    challenge = tr("drill.take-on-worst", cause="east-down")
+def test_only_a_single_scenario_is_compared_with_other_plays(tmp_path, cause):
     replay = saved(tmp_path, "drill", level=NAMED_DRILL, cause=cause)
-    assert (challenge in command("replay", str(replay)).stdout) == is_whole
-    output = tmp_path / "drill.md"
-    assert command("report", str(replay), "--out", str(output)).returncode == 0
-    markdown = output.read_text(encoding="utf-8")
-    assert (challenge in markdown) == is_whole
-    assert (tr("overview.same-night") in markdown) != is_whole
-    assert ("1. majority" in markdown) != is_whole
+    outputs = [tmp_path / "drill.md", tmp_path / "drill.html"]
+    assert command("report", str(replay), *(word for path in outputs for word in ("--out", str(path)))).returncode == 0
+    markdown, html = (path.read_text(encoding="utf-8") for path in outputs)
+    is_compared = cause is not None
+    assert ("1. majority" in markdown) == is_compared
+    assert [tr("overview.chart") in text for text in (markdown, html)] == [is_compared] * 2
+
+
+@pytest.mark.parametrize(("their_cause", "is_compared"), [(None, True), ("calm", False)])
+def test_try_compares_the_best_test_with_a_whole_drill_whatever_its_worst_scenario(
+    tmp_path, monkeypatch, their_cause, is_compared
+):
+    theirs = saved(tmp_path, "theirs", level=NAMED_DRILL, cause=their_cause)
+
+    def play(_options, *, level, on_over, **_):
+        design = PlannedRun(without_forced_cause(level), RunChoices(knobs=(("place", "1-2-2"), ("leader", "west"))))
+        on_over(drill_result([finish(job.steps()) for job in scenario_jobs(design).values()], ()))
+        return 0
+
+    monkeypatch.setattr(try_run, "has_terminal", lambda: True)
+    monkeypatch.setattr(try_run, "open_game", play)
+    printed = " ".join(command("try", str(theirs)).stdout.split())
+    assert (f"{tr('drill.worst-scenario')} east-down west-down" in printed) == is_compared
+    assert bool(printed) == is_compared

@@ -70,9 +70,10 @@ def _table_row(*cells: object) -> str:
 def _spoiler_parts(captured: CapturedRun) -> Iterator[list[str]]:
     details = "<details>" if overview.hides_spoilers(captured) else "<details open>"
     yield [f"{details}<summary>{tr('overview.spoilers')}</summary>"]
-    yield [_heading("overview.chart"), "", *(f"    {line}".rstrip() for line in comparison_text(captured))]
-    yield [tr("overview.chart-about")]
-    yield [f"{number}. {escape_markdown(line)}" for number, line in enumerate(comparison_lines(captured), 1)]
+    if not captured.result.scenarios:  # a drill's report compares no plays
+        yield [_heading("overview.chart"), "", *(f"    {line}".rstrip() for line in comparison_text(captured))]
+        yield [tr("overview.chart-about")]
+        yield [f"{number}. {escape_markdown(line)}" for number, line in enumerate(comparison_lines(captured), 1)]
     yield from _lesson_parts(captured)
     if advice := captured.summary.advice:
         yield [_heading("pages.to-try"), "", escape_markdown(advice)]

@@ -35,8 +35,10 @@ def answer_times_section(captured: CapturedRun) -> Markup:
 
 def chart_and_lesson(captured: CapturedRun) -> Markup:
     """Return the spoilers: the best known plays as rows and as a chart, and the lesson."""
-    legend = _element("p", tr("overview.chart-about")) + _list("ol", comparison_lines(captured))
-    chart = _section(tr("overview.chart"), comparison_svg(captured) + legend)
+    chart = ""
+    if not captured.result.scenarios:  # a drill's report compares no plays
+        legend = _element("p", tr("overview.chart-about")) + _list("ol", comparison_lines(captured))
+        chart = _section(tr("overview.chart"), comparison_svg(captured) + legend)
     lesson = overview.lesson(captured)
     body = _element("p", lesson.text) + _element("p", lesson.question)
     if lesson.sources:
