@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from capgame.analyses.reruns.branching import run_trials
+from capgame.analyses.reruns.drills import run_drill_trials
 from capgame.analyses.reruns.trials import claims_by_trial, trial_of_play
 from capgame.game.headless import RunChoices
 from capgame.game.shell_commands import command_for_play
@@ -46,9 +47,10 @@ def test_every_play_ends_as_it_claims(name: str) -> None:
 def hold(level: Level, plays: Sequence[Play]) -> None:
     """Check every expectation of the plays, simulating their common prefixes once."""
     claimed = claims_by_trial(replace(level, plays=tuple(plays)))
+    run = run_drill_trials if level.drill else run_trials
     found = {}
     for _, trials in groupby(sorted(claimed, key=setting_of), key=setting_of):
-        found |= run_trials(level, dict.fromkeys(trials, True), claimed)
+        found |= run(level, dict.fromkeys(trials, True), claimed)
     assert set(found) == set(claimed)
     lines = [
         f"{play.name}: {failure}\nagain: {command_for_play(level, play.name)}"

@@ -26,7 +26,7 @@ def test_the_reference_replay_verifies(name: str) -> None:
     path = REFERENCES / f"{name}{REPLAY_SUFFIX}"
     verified = verify(parse_replay(path.read_text(encoding="ascii"), f"saves/reference/{path.name}"))
     assert verified.result.stars == 3
-    assert verified.loaded_level == find_level(name)
+    assert verified.requested.loaded_level == find_level(name)
     assert len(encode_run(ScoredRun(verified.level, verified.result))) < 300
 
 

@@ -137,7 +137,7 @@ def stored(session):
 @pytest.mark.soak
 def test_the_causes_of_a_shipped_level_read_the_same_until_their_symptoms_differ():
     compared = 0
-    for level in (level for level in levels() if level.causes):
+    for level in (level for level in levels() if level.causes and not level.drill):  # a drill hides nothing
         sessions = {cause.name: start(force_cause(level, cause.name)) for cause in level.causes}
         pairs = list(combinations(sessions, 2))
         for at in range(S, level.duration_us, S // 2):

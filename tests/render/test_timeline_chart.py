@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from dataclasses import replace
+from itertools import product
 
 import pytest
 from hypothesis import given
@@ -205,5 +206,15 @@ def test_no_placement_leaves_out_a_fault_at_80x24(name):
 @pytest.mark.parametrize("name", soak_except(level_names(), "the-undead-leader", "the-last-seat", "closing-night"))
 def test_no_shipped_level_leaves_out_a_fault_at_80x24(name):
     level = find_level(name)
-    assert name in DESIGN_LEVELS or level.placement is None
+    assert name in DESIGN_LEVELS or level.drill or level.placement is None
     assert_shows_every_fault(configure_run(level))
+
+
+@pytest.mark.soak
+def test_no_scenario_of_a_drill_leaves_out_a_fault_at_80x24():
+    drills = [level for level in map(find_level, level_names()) if level.drill]
+    assert drills
+    for level in drills:
+        for cause, placement in product(level.causes, level.placement.placements()):
+            knobs = {"place": format_placement(placement)}
+            assert_shows_every_fault(configure_run(level, knobs=knobs, cause=cause.name))

@@ -21,11 +21,15 @@ _cache: OrderedDict[str, HeadlessRun] = OrderedDict()
 
 
 def run_level_cached(level: Level, **choices: Any) -> HeadlessRun:
-    """Like `run_level`, but return the cached run for an equivalent level, seed, offer, knobs and moves."""
+    """Like `run_level`, but return the cached run for an equivalent level, seed, cause, offer, knobs and moves."""
     if choices.get("hooks") or choices.get("keep_trace") or choices.get("kernel", "stepped") != "stepped":
         return run_level(level, **choices)
     setting = configure_run(
-        level, offer=choices.get("strategy", ""), knobs=choices.get("knobs"), seed=choices.get("seed", "")
+        level,
+        offer=choices.get("strategy", ""),
+        knobs=choices.get("knobs"),
+        seed=choices.get("seed", ""),
+        cause=choices.get("cause", ""),
     )
     script = build_move_script(setting, choices.get("moves", ()))
     key = repr((setting, script, choices.get("until_us"), choices.get("traced", True)))

@@ -340,8 +340,9 @@ def test_a_scripted_run_and_its_observations_keep_no_records():
 )
 def test_no_offer_of_a_main_level_shows_a_gap_before_the_first_fault(level):
     until_s = min((fault.at for fault in level.faults), default=level.duration_us) / 1e6
+    scenario = {"cause": level.causes[0].name} if level.drill else {}
     for offer in level.offers:
-        game = capgame.start(level, strategy=offer.name)
+        game = capgame.start(level, strategy=offer.name, **scenario)
         for step in range(1, 12 * (until_s > 0)):
             assert not view_at(game, until_s * step / 12).differing_pairs, offer.name
 
