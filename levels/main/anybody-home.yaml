@@ -3,7 +3,7 @@ capgame: 1
 id: anybody-home
 title: Anybody Home?
 act: 2
-number: 26
+number: 20
 teaches: >
   A timeout is a guess that silence means failure. It must outlast a round trip, and all that you add to it is downtime.
 story: >

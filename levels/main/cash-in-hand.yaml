@@ -3,7 +3,7 @@ capgame: 1
 id: cash-in-hand
 title: Cash in Hand
 act: 2
-number: 21
+number: 23
 teaches: >
   Reconciling corrects the books, but it can't bring back cash. What can't be undone must be limited during the
   partition.

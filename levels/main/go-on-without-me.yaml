@@ -3,7 +3,7 @@ capgame: 1
 id: go-on-without-me
 title: Go On Without Me
 act: 2
-number: 22
+number: 24
 teaches: >
   Leaving a cut-off replica behind keeps the rest both correct and running. Its own customers pay for that.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: home-crowd
 title: Home Crowd
 act: 3
-number: 28
+number: 27
 teaches: >
   Split a limited stock in advance, and each side can sell its share alone. That keeps an invariant without consensus.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: keep-the-receipt
 title: Keep the Receipt
 act: 2
-number: 19
+number: 21
 teaches: >
   A failover keeps only the writes that reached the new primary. Replicate before you acknowledge, and promote a
   backup that has the copy.

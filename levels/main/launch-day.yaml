@@ -107,9 +107,8 @@ plays:
     knobs: {place: "asia:1 east:3 eu:1"}
     moves:
       - page 1 + 3s freeze n2 if coasts-split
-      - page 1 + 3s freeze n5 if coasts-split
+      - page 1 + 3s freeze n5 if coasts-split or atlantic-cut
       - page 1 + 9s freeze n1 if pacific-cut
-      - page 1 + 6s freeze n5 if atlantic-cut
       - page 1 + 0s route eu n2 if eu-overheats
     expect: [stars is 3, counts.oversold >= 15]
   - name: best escrow

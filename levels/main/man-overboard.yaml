@@ -3,7 +3,7 @@ capgame: 1
 id: man-overboard
 title: Man Overboard
 act: 2
-number: 25
+number: 26
 teaches: >
   W is how many copies a write has before you vouch for it, and also how many replicas a side needs to keep working.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: mind-the-gap
 title: Mind the Gap
 act: 2
-number: 20
+number: 22
 teaches: >
   A failover loses what the new primary has not received yet. While the old one is still sending, waiting buys correctness with downtime.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: opening-bell
 title: Opening Bell
 act: 3
-number: 32
+number: 31
 teaches: >
   How long an old copy is good enough depends on how fast the data changes. A response that was right can become wrong.
 story: >

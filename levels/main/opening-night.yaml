@@ -3,7 +3,7 @@ capgame: 1
 id: opening-night
 title: Opening Night
 act: 3
-number: 31
+number: 30
 teaches: >
   A system needn't make one choice for everything. Choose for each kind of data, by what a refusal and a wrong answer cost.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: payday
 title: Payday
 act: 3
-number: 29
+number: 28
 teaches: >
   A limit puts a price on being wrong. Let a side that is cut off risk what the other side is unlikely to use, and no more.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: read-the-room
 title: Read the Room
 act: 3
-number: 30
+number: 29
 teaches: >
   You can't know the right balance in advance. Choose a design that lets you decide later, then look at the traffic.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: scan-now-ask-later
 title: Scan Now, Ask Later
 act: 2
-number: 24
+number: 25
 teaches: >
   R and W are separate dials. In a partition, they decide whether reads or writes are refused.
 story: >

@@ -2,8 +2,8 @@
 capgame: 1
 id: storm-warning
 title: Storm Warning
-act: 2
-number: 27
+act: 4
+number: 32
 teaches: >
   Of N replicas, a read waits for R and a write for W. Smaller quorums keep a cut-off side open, but if R + W <= N its reads can be stale.
 story: >

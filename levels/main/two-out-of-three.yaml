@@ -3,7 +3,7 @@ capgame: 1
 id: two-out-of-three
 title: Two Out of Three
 act: 2
-number: 23
+number: 19
 teaches: >
   If R + W > N, a read shares a replica with the last finished write. A half-done write,
   a stand-in or a wrong clock can still make reads disagree.

@@ -176,7 +176,7 @@ def test_a_new_save_must_win_a_drill_to_pass_it(tmp_path):
     for name in ("moving-day", "two-box-offices"):
         win(tmp_path, name)
     opened = open_today(tmp_path)
-    assert {"fire-drill", "second-opinion", "storm-warning"} <= opened
+    assert {"fire-drill", "second-opinion"} <= opened
     assert opened.isdisjoint({"rolling-blackouts", "volunteers-wanted"})
     win(tmp_path, "storm-warning")
-    assert open_today(tmp_path) == opened
+    assert open_today(tmp_path) == opened | {"storm-warning"}
