@@ -62,7 +62,8 @@ WORKLOADS = {
     "carts": "{kind: cart, carts: 3, add: 60%, remove: 20%, view: 20%}",
     "feeds": "{kind: feed, users: 3, post: 30%, set-acl: 30%, read: 40%}",
 }
-LAGGING = ("aftershocks", "mind-the-gap", "rain-or-shine")  # an offer's replicas are set to run seconds behind
+# In these levels, an offer's replicas are set to run seconds behind.
+LAGGING = ("aftershocks", "launch-day", "mind-the-gap", "rain-or-shine")
 STRATEGIES = ("crdt: {}", "raft: {leader: n1}", "quorum: {r: 1, w: 1}", "primary-backup: {replication: async}")
 
 
