@@ -34,6 +34,7 @@ MEASURE_WIDTHS = f"""glyphs => {{
   return [...glyphs].map((glyph) => Math.round(canvas.measureText(glyph).width));
 }}"""
 BACKGROUND = "getComputedStyle(document.querySelector('.xterm-rows > div:nth-child(3) > span')).backgroundColor"
+IS_GAME_FOCUSED = "() => document.activeElement.closest('#terminal')"
 WAIT_FOR_CACHE = "navigator.serviceWorker.ready.then(() => true)"
 
 pytestmark = pytest.mark.skipif(not (CHROMIUM and shutil.which("npm")), reason="needs Chromium and npm")
@@ -105,7 +106,16 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
             player.press("i", "ArrowRight")
             player.until(tr("whatif.gain", gain=0).removeprefix("+0"))
             player.press("Escape")
+            player.until(tr("whatif.key"))
+            player.press("F6", "Tab", "Enter")  # "Files", without a mouse
+            assert player.page.is_visible("#export")
+            player.press("Escape")
+            player.page.wait_for_function(IS_GAME_FOCUSED)
+            player.press("F6", "Enter")  # "Copy link"
+            player.until(tr("terminal.copy-unconfirmed")[:20], tr("site.link-sent")[:20])
+            copied = player.page.evaluate("navigator.clipboard.readText()")
             link = player.shared()
+            assert copied == link
             assert player.page.evaluate(WAIT_FOR_CACHE)
             player.page.close()
 

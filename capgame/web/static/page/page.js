@@ -258,7 +258,10 @@ $("#files").onclick = () => {
   $("#levels .names").replaceChildren(...levels.flatMap((name) => [button(name), " "]));
   $("#drawer").showModal();
 };
-$("#link").onclick = () => tell("link");
+$("#link").onclick = () => {
+  terminal.focus();
+  tell("link");
+};
 $("#type").onclick = () => terminal && showKeyboard(terminal.textarea.inputMode === "none");
 $("#export").onclick = () => {
   $("#drawer").close();
@@ -278,6 +281,15 @@ for (const dialog of document.querySelectorAll("dialog")) {
 }
 // A click beside the terminal keeps the keyboard focus on the game.
 for (const part of [$("nav"), $("#terminal")]) part.onmousedown = (event) => event.preventDefault();
+// The game uses Tab, so F6 moves the focus between it and the buttons. Escape also goes back.
+addEventListener("keydown", (event) => {
+  if ($("#link").disabled || $("dialog[open]")) return;
+  const inGame = document.activeElement === terminal.textarea;
+  const switches = event.key === "F6" || (event.key === "Escape" && !inGame);
+  if (!switches) return;
+  event.preventDefault();
+  (inGame ? $("#link") : terminal).focus();
+});
 addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {
   event.preventDefault();

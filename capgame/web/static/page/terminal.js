@@ -67,10 +67,11 @@ async function speedUp(terminal) {
 }
 
 // Keys left to the browser: paste, copy of a selection, zoom, address bar, full screen, developer tools, and Cmd.
+// F6 is the page's.
 function isTheBrowsers(event, terminal) {
   const chord = event.ctrlKey && !event.altKey ? event.key.toLowerCase() : ""; // Ctrl+Alt is AltGr
   const ours = !["v", "l", "+", "=", "-", "0"].includes(chord) && !(chord === "c" && terminal.hasSelection());
-  return !ours || event.metaKey || ["F11", "F12"].includes(event.key);
+  return !ours || event.metaKey || ["F6", "F11", "F12"].includes(event.key);
 }
 
 function cellOf(terminal) {
