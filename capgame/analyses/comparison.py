@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from capgame.analyses.anchors import with_prompt_recovery
-from capgame.analyses.known_plays import known_plays, plays_on_night
+from capgame.analyses.known_plays import fallback_plays, known_plays, plays_on_night
 from capgame.analyses.measuring import PlayTable
 from capgame.analyses.plays import Measurements, PlayPoint, best_of, canonical_choices, ends_with_refund, timed_moves
 from capgame.analyses.space import Candidate, PlaySpace
@@ -15,9 +15,7 @@ from capgame.game.headless import RunChoices
 from capgame.game.runs import PlannedRun
 from capgame.levels.level import Level
 from capgame.levels.placement import PLACE
-from capgame.levels.reference_plays import (
-    winning_plays,
-)
+from capgame.levels.reference_plays import winning_plays
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,21 +83,24 @@ async def measure_known_plays(
     borrowed = list(_borrowed_plays(PlannedRun(level, best.choices), working))
     await table.measure(borrowed, _only_refunding_plays(level, [*plays, *borrowed]))
     known += [prompt, *borrowed]
-    idle = list(_losing_offers_without_moves(known, table.points))
-    await table.measure(idle)
-    known += idle
+    second_tries = list(_second_tries(level, known, table.points))
+    await table.measure(second_tries)
+    known += second_tries
     if not level.moves.refund_window:  # where refunds close early, a player can't know the amount either
         refunding = list(_best_refunding_plays([best.choices, *plays, *borrowed], table.points))
         known += await _measure_exact_refunds(table, refunding)
     return tuple(dict.fromkeys(known))
 
 
-def _losing_offers_without_moves(plays: Sequence[RunChoices], measured: Measurements) -> Iterator[RunChoices]:
-    """Yield each offer's best play without its moves, if that play loses. Its moves were written for another night."""
+def _second_tries(level: Level, plays: Sequence[RunChoices], measured: Measurements) -> Iterator[RunChoices]:
+    """For each offer whose plays all lose, yield the best of them without its moves, and the offer's fallbacks."""
     for offer in dict.fromkeys(play.offer for play in plays):
         best = best_of((play for play in plays if play.offer == offer), measured)
-        if best and best.choices.moves and not best.won:
+        if best is None or best.won:
+            continue
+        if best.choices.moves:  # they were written for another night
             yield replace(best.choices, moves=())
+        yield from fallback_plays(level, best.choices.seed, offer)
 
 
 def _only_refunding_plays(level: Level, plays: Sequence[RunChoices]) -> list[RunChoices]:

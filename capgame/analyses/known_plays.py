@@ -16,6 +16,7 @@ from capgame.levels.offer_names import offer_names_by_product
 from capgame.levels.reference_plays import (
     REFERENCE_PLAY,
     best_play_name,
+    is_fallback,
     named_best_plays,
     offer_of_play,
     winning_plays,
@@ -28,7 +29,7 @@ def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) ->
     best = [best_known_play(level, seed, product, offer) for offer in offers]
     plays = named_best_plays(level)
     if level.debrief.frontier:
-        plays += [play for play in level.plays if not _is_guess(level, play, seed)]
+        plays += [play for play in level.plays if not (is_fallback(level, play) or _is_guess(level, play, seed))]
     others = plays_on_night(level, plays, seed)
     return list(dict.fromkeys([*best, *(choices for choices in others if choices.offer in offers)]))
 
@@ -46,6 +47,14 @@ def best_known_play(level: Level, seed: str, product: str, offer: str) -> RunCho
         if pick(choices.offer) == pick(offer):  # the reference may take another offer under tonight's cause
             return choices
     return RunChoices(offer, seed)
+
+
+def fallback_plays(level: Level, seed: str, offer: str) -> list[RunChoices]:
+    """Return the offer's fallbacks that were found on a night with tonight's cause."""
+    plays = [play for play in level.plays if is_fallback(level, play) and offer_of_play(level, play) == offer]
+    if level.causes:
+        plays = [play for play in plays if cause_for_seed(level, play.seed) == night_cause(level, seed)]
+    return list(plays_on_night(level, plays, seed))
 
 
 def plays_on_night(level: Level, plays: Iterable[Play], seed: str) -> Iterator[RunChoices]:

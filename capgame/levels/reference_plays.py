@@ -28,7 +28,8 @@ def winning_offers(level: Level) -> list[str]:
 
 
 def winning_plays(level: Level) -> list[Play]:
-    return [play for play in level.plays if _claims_a_win(play)]
+    """Return the plays that claim a win, except fallbacks: a win on a few nights says little about the level."""
+    return [play for play in level.plays if _claims_a_win(play) and not is_fallback(level, play)]
 
 
 def _claims_a_win(play: Play) -> bool:
@@ -43,6 +44,15 @@ def offer_of_play(level: Level, play: Play) -> str:
 
 def best_play_name(offer: str) -> str:
     return f"best {offer}"
+
+
+def fallback_name(offer: str, seed: str) -> str:
+    return f"fallback {offer} {seed}"
+
+
+def is_fallback(level: Level, play: Play) -> bool:
+    """Return whether a play is named `fallback OFFER SEED`: it is for the nights that the offer's best plays lose."""
+    return play.name == fallback_name(offer_of_play(level, play), play.seed)
 
 
 def named_best_plays(level: Level) -> list[Play]:

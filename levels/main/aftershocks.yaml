@@ -68,7 +68,7 @@ plays:
   - name: best raft
     strategy: raft
     knobs: {place: "port:2 city:3 hills:2", leader: city}
-    moves: [12s route port n5, 25s route port home, 33s transfer n6, 49s transfer n5]
+    moves: [12s transfer n5, 12s route port n5, 25s route port home, 33s transfer n6]
     expect: [stars is 3, correctness is 100%]
   - {name: best crdt, strategy: crdt, knobs: {place: "city:2 hills:5"}, expect: [outcome is won, stars < 3]}
 lesson: {choice: on, without: plan, foresight: The faults are in the forecast.}

@@ -74,6 +74,24 @@ def test_a_new_move_depends_on_the_cause_only_if_the_forecast_tells_it(forecast)
 
 
 @pytest.mark.slow
+def test_the_search_finds_the_one_placement_and_first_leader_that_win():
+    text = """
+capgame: 1
+id: one-design
+cluster: {regions: {us: {nodes: n1 n2, clients: 3/s}, eu: {clients: 4/s}, ap: {clients: 6/s}}}
+plan: {place: on}
+strategies: {primary-backup: {primary: us, reads: nearest}}
+workload: {kind: register, keys: 1, reads: 50%}
+duration: 8s
+faults: [{at: 0s, for: 8s, cut: us | eu | ap}]
+score: {model: eventual, uptime: 53%, correctness: 10%}
+plays:
+  - {name: reference}
+"""
+    assert dict(searched(text, runs=0).plays[-1].knobs) == {"place": "us:0 eu:1 ap:1", "primary": "ap"}
+
+
+@pytest.mark.slow
 def test_a_design_for_each_cause_is_judged_and_written_as_such():
     search = OfferSearch(load_text(PLACED), runs=0)
     plan = search.plan_of(search.level.plays[-1])

@@ -1,12 +1,12 @@
-"""Puts the searched plans into a level's `plays`, as `best OFFER`, or as `best known` for the reference's offer."""
+"""Puts what was found into a level's `plays`: `best OFFER`, `best known` for the reference's offer, and fallbacks."""
 
-from capgame.analyses.plays import CLOSE_POINTS
 from capgame.analyses.reruns.trials import run_play
 from capgame.authoring.lint.variations import reference_play
+from capgame.authoring.search.explorer import CLEAR_GAIN
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
-from capgame.levels.reference_plays import best_play_name, named_best_plays, offer_of_play
+from capgame.levels.reference_plays import best_play_name, fallback_name, is_fallback, offer_of_play
 from capgame.levels.scenarios import force_cause
 from capgame.levels.yaml.layout import read_layout
 from capgame.levels.yaml.writer import format_flow
@@ -21,8 +21,7 @@ def with_best_plays(search, plans):
     text = level.source
     entries = {entry["name"]: entry for entry in read_layout(text).root.data["plays"]}
     for offer, plan in plans.items():
-        known = [search.plan_of(play) for play in named_best_plays(level) if offer_of_play(level, play) == offer]
-        if any(search.value(other) + CLOSE_POINTS > search.value(plan) for other in known):
+        if any(search.value(other) + CLEAR_GAIN > search.value(plan) for other in search.named_plans(offer)):
             continue
         is_references = offer == offer_of_play(level, reference_play(level))
         name = best_play_name("known" if is_references else offer)
@@ -32,15 +31,45 @@ def with_best_plays(search, plans):
     return text
 
 
+def with_fallbacks(level, fallbacks):
+    """Return the level's text with these plays, each of which wins its own night, as its only fallbacks."""
+    text = level.source
+    for play in level.plays:
+        if is_fallback(level, play):
+            start, end = _entry_spans(text)[play.name]
+            text = text[:start] + text[end:]
+    for choices in fallbacks:
+        name = fallback_name(choices.offer, choices.seed)
+        entry = {
+            "name": name,
+            "strategy": choices.offer,
+            "seed": choices.seed,
+            "knobs": dict(choices.knobs),
+            "moves": list(choices.moves),
+        }
+        entry = {key: value for key, value in entry.items() if value}
+        entry["expect"] = _true_claims(load_text(_with_entry(text, entry), level.path), name)
+        text = _with_entry(text, entry)
+    return text
+
+
 def _with_entry(text, entry):
     """Put the play in place of the one with its name, or else last."""
+    spans = _entry_spans(text)
+    last_end = max(end for _, end in spans.values())
+    start, end = spans.get(entry["name"], (last_end, last_end))
+    return text[:start] + _format_entry(entry) + text[end:]
+
+
+def _entry_spans(text):
+    """Return the offsets at which each play's lines start and end, by its name."""
     plays = read_layout(text).root.get("plays")
-    for old, data in zip(plays.entries, plays.data, strict=True):
-        start = text.rindex("\n", 0, old.start) + 1
-        end = text.index("\n", old.value.end - 1) + 1
-        if data["name"] == entry["name"]:
-            return text[:start] + _format_entry(entry) + text[end:]
-    return text[:end] + _format_entry(entry) + text[end:]
+    spans = {}
+    for entry, data in zip(plays.entries, plays.data, strict=True):
+        start = text.rindex("\n", 0, entry.start) + 1
+        end = text.index("\n", entry.value.end - 1) + 1
+        spans[data["name"]] = start, end
+    return spans
 
 
 def _format_entry(entry):
