@@ -5,13 +5,17 @@ from dataclasses import replace
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.runs import ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.checked_nights import checked_nights
 from capgame.levels.forecast import leaves_cause_open
 from capgame.levels.nights import cause_for_seed
 from capgame.records.progress import Progress
+from capgame.records.share_code import encode_run
+from capgame.render.actions import WATCH
 from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.messages import CodePasted
 from capgame.tui.progress.nights import FixedNightPicker, NightPicker
 from tests.support.players import SECOND_US, playing
 from tests.support.results import make_result
@@ -124,6 +128,17 @@ async def test_watching_a_requested_night_gives_hindsight(tmp_path):
         await player.frames(1, SECOND_US)
         await player.press("escape")
         assert SEEN_NOTE in player.text
+
+
+@pytest.mark.slow
+async def test_watching_a_shared_run_gives_hindsight_but_its_verdict_does_not(tmp_path):
+    code = encode_run(ScoredRun(TWO_CAUSES, run_level(TWO_CAUSES, seed=CUT_SEED).result))
+    async with briefing(tmp_path, TWO_CAUSES, CUT_SEED) as player:
+        player.app.post_message(CodePasted(code))
+        await player.until(lambda: tr("rival.take-on") in player.text)
+        assert not player.app.campaign.has_hindsight(CUT_SEED)
+        await player.press(WATCH.key)
+        assert player.app.campaign.has_hindsight(CUT_SEED)
 
 
 @pytest.mark.slow
