@@ -204,6 +204,12 @@ class Progress:
         """Return the level's best and latest designs, oldest first. An editable level has them under `for_text`."""
         return read_designs(self._levels.get(level, {}))
 
+    def latest_design(self, level: str) -> SavedDesign | None:
+        """Return the level's latest design. That of an editable level may be for an earlier text."""
+        entry = self._levels.get(level, {})
+        designs = [design for results in (entry, *text_entries(entry).values()) for design in read_designs(results)]
+        return designs[-1] if designs else None
+
     def tries(self, level: str) -> tuple[RecentRun, ...]:
         """Return the level's recent runs, oldest first."""
         return recent_runs(self._levels.get(level, {}))
@@ -368,6 +374,7 @@ class TemporaryProgress(Progress):
 def _played_nights(entry: SaveEntry) -> list[str]:
     """Return the canonical seeds of the runs that a level's entry still names."""
     nights = [run.night for run in recent_runs(entry)]
+    nights += [design.night for design in read_designs(entry)]
     nights += [distinction.night for distinction in read_distinctions(entry)]
     for run in (table_at(entry, "best"), fewest_moves_run(entry) or {}):
         nights.append(str(run.get("night") or ""))

@@ -23,7 +23,6 @@ from capgame.runtime.identity_cache import cached_by_identity
 from capgame.values.units import format_clock
 from capgame.views.briefing.details import RegionPlan, region_plans
 from capgame.views.briefing.fault_scenes import FaultScene, fault_scenes
-from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.rows import ResultRow, play_row
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.forecast.view import ForecastView
@@ -36,11 +35,12 @@ class DrillTest:
 
     level: Level
     choices: RunChoices  # with the moves of the runbook that the design allows
+    runbook: Runbook
     results: Mapping[str, RunResult | None] = field(default_factory=dict)
 
     @property
-    def is_complete(self) -> bool:
-        return len(self.results) == len(self.level.causes)
+    def has_failed(self) -> bool:
+        return None in self.results.values()
 
     @property
     def result(self) -> RunResult | None:
@@ -108,14 +108,20 @@ def runbook_entries(config: RunConfig, runbook: Runbook, result: RunResult | Non
 
 
 def scenario_row(
-    name: str, description: str, test: DrillTest | None, previous: DrillTest | None, runbook: Sequence[RunbookEntry]
+    name: str,
+    description: str,
+    test: DrillTest | None,
+    previous: DrillTest | None,
+    runbook: Sequence[RunbookEntry],
+    product: str,
 ) -> ScenarioRow:
+    """Return a scenario's row. It has the meters of one `product`, and the verdict on all."""
     result = test.results.get(name) if test else None
     if test is None or result is None:
         return ScenarioRow(name, None, _placeholder(name, description, test), None, tuple(runbook))
     earlier = previous.results.get(name) if previous else None
     change = _score_change(earlier, result) if earlier else None
-    return ScenarioRow(name, _result_row(result, test.level, current_wording()), "", change, tuple(runbook))
+    return ScenarioRow(name, _result_row(result, test.level, product, current_wording()), "", change, tuple(runbook))
 
 
 def _score_change(earlier: RunResult, result: RunResult) -> ScoreChange | None:
@@ -148,6 +154,5 @@ def _scenario_night(level: Level, seed: str, scenario: str) -> Level:
 
 
 @cached_by_identity
-def _result_row(result: RunResult, level: Level, _wording: Wording) -> ResultRow:
-    """Return a scenario's meters and verdict. With several products, they are the weakest one's."""
-    return play_row(result.cause, play_point(ScoredRun(level, result), weakest_product(result)))
+def _result_row(result: RunResult, level: Level, product: str, _wording: Wording) -> ResultRow:
+    return play_row(result.cause, play_point(ScoredRun(level, result), product))

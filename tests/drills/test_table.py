@@ -14,9 +14,11 @@ from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import tr
 from capgame.levels.scenarios import force_cause
 from capgame.records.progress import Progress
+from capgame.records.save_file import SaveFile
 from capgame.records.share_code import encode_run
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.drill.screen import DrillScreen
+from capgame.tui.messages import OpenBriefing, SaveImported
 from capgame.views.playback.pasted_code import verify_pasted_code
 from tests.support.drills import CLUSTER, DRILL, NAMED_DRILL, SHORTHAND_DRILL, level_file, level_of
 from tests.support.players import playing
@@ -265,3 +267,49 @@ async def test_twelve_scenarios_scroll_inside_the_table(tmp_path):
         await player.press("enter", "up")  # keys work while no result has come in
         assert tr("drill.testing") in row(player, "case-10")
         assert row(player, "case-10").startswith(" ▸")
+
+
+async def test_a_test_on_another_seed_is_not_saved_and_ends_at_home(tmp_path):
+    async with drilling(tmp_path, seed="PEAR") as player:
+        await player.press(*SPREAD)
+        assert (await run_test(player)).won
+        assert tr("drill.other-night", night="PEAR") in player.text
+        campaign = player.app.campaign
+        await player.press("escape")
+        assert campaign.drill.seed == campaign.level.seed
+    assert not Progress(tmp_path).played
+
+
+async def test_a_shift_keeps_the_moves_that_its_strategy_cannot_make(tmp_path):
+    async with drilling(tmp_path) as player:
+        await player.press("down", "down")
+        await go_on_call(player, "transfer n3")
+        await player.choose_strategy("majority")
+        await go_on_call(player, "route eu n1")
+        await player.choose_strategy("raft")
+        result = await run_test(player)
+        assert [move.text for move in result.scenarios[2].moves] == ["transfer n3", "route eu n1"]
+
+
+async def test_a_result_ends_with_its_runbook_even_while_a_machine_is_off_the_map(tmp_path):
+    async with drilling(tmp_path) as player:
+        await run_test(player)
+        assert (await go_on_call(player, "restart n3")).won
+        await player.press("minus", "delete", "plus")
+        assert player.app.screen.result is None
+        assert not (await run_test(player)).won
+
+
+async def test_a_runbook_survives_an_import_and_an_edit_of_the_level(tmp_path):
+    async with drilling(tmp_path / "theirs") as player:
+        await run_test(player)
+        runbook = (await go_on_call(player, "restart n3")).runbook
+    async with drilling(tmp_path / "ours") as player:
+        campaign = player.app.campaign
+        campaign.progress.take_in(SaveFile(tmp_path / "theirs").document)
+        player.app.post_message(SaveImported())
+        await player.until(lambda: not isinstance(player.app.screen, DrillScreen))
+        player.app.post_message(OpenBriefing("three-regions"))
+        assert (await until_tested(player)).runbook == runbook
+    async with drilling(tmp_path / "ours", TEXT.replace("eu: 6/s", "eu: 7/s")) as player:
+        assert (await until_tested(player)).runbook == runbook

@@ -7,8 +7,10 @@ from dataclasses import replace
 import pytest
 
 from capgame.game.headless import RunChoices
+from capgame.levels.catalogue import find_level
 from capgame.records.designs import DESIGNS_KEY, KeptMove, SavedDesign, add_design, read_designs
 from capgame.records.progress import Progress
+from capgame.records.save_entries import RECENT_RUNS_MAX
 from capgame.records.save_merge import merge_saves
 from tests.support.drills import NAMED_CAUSES, level_of
 from tests.support.players import playing
@@ -68,3 +70,14 @@ async def test_an_ordinary_levels_design_comes_back_with_its_night_and_its_moves
         config = player.shift.config
         assert (config.offer.name, config.seed, [count for _, count in config.placement]) == ("raft", "OAK", [2, 2, 1])
         assert [(at, move.text) for at, move in player.shift.attempt.plan.moves] == [(4_000_000, "route eu n1")]
+
+
+@pytest.mark.slow
+def test_the_night_of_a_saved_design_counts_as_seen_after_it_has_left_the_recent_runs(tmp_path):
+    level = find_level("moving-day")
+    result = RunChoices(seed="OAK").run(level).result
+    progress = Progress(tmp_path)
+    progress.record(replace(result, seed="PEAR", score=1), design=replace(design(1, 1), night="PEAR"))
+    for _ in range(RECENT_RUNS_MAX):
+        progress.record(result, design=design(2, 600))
+    assert [progress.has_seen(level, night) for night in ("PEAR", "ELM")] == [True, False]

@@ -604,6 +604,8 @@ class Navigator:
                     campaign, self._placeholder = self._player_campaign, None
                     campaign.level = own
                 campaign.request_level(campaign.level, "", message.against.result.seed)
+                if campaign.drill:
+                    campaign.drill.scenario = message.against.result.cause
                 campaign.mark_received(message.against, is_visiting=self.home_screen is None)
             await self._switch_to(await self._make_briefing(campaign))
 
@@ -620,6 +622,7 @@ class Navigator:
         from capgame.tui.debrief.screen import DebriefScreen
         from capgame.tui.home.ending_screen import EndingScreen
 
+        self.campaign.leave_drill()
         is_finished = isinstance(self._app.screen, DebriefScreen | EndingScreen)
         if is_finished and self.home_screen is None and self.campaign is self._player_campaign:
             self.campaign.select_where_left_off(self.campaign.current_list)
@@ -628,6 +631,7 @@ class Navigator:
     async def save_imported(self, _: SaveImported) -> None:
         """Open the home screen where the merged save left off, unless a shift would be lost or the tutorial is due."""
         self._owes_tutorial = self._owes_tutorial and is_first_launch(self._progress)
+        self._player_campaign.reload_runbooks()
         await asyncio.to_thread(self._player_campaign.preload)
         if not (self._owes_tutorial or self.has_unsaved_shift):
             self._player_campaign.select_where_left_off()
@@ -686,11 +690,12 @@ class Navigator:
             until_us = level.duration_us if result.stopped_us is None else result.stopped_us
             self._record_attempt(scored.planned.config(), message.moves, until_us, finished)
             self._test_drill()
+        went_back = message.went_back and not level.drill  # a drill hides nothing, so its stars are never hollow
         abandoned = message.played.race.rival_run if message.played else None
         analysis = DebriefAnalysis(
             scored, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, achievements=achievements,
-            went_back=message.went_back and not level.drill, earlier=earlier, last_try=last_try,
+            went_back=went_back, earlier=earlier, last_try=last_try,
             abandoned=abandoned.choices if abandoned else None,
             designs=self._attempts.designs(level, result.seed), level_tag=campaign.level_tag,
             opponent=campaign.opponent_on(result.seed),

@@ -30,7 +30,6 @@ from capgame.tui.engine.scheduler import JobClient, Priority
 from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, StartShift
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.way_on import SIDE_LEVEL_KEYS, WayOn, find_way_on
-from capgame.values.seed import canonical_seed
 from capgame.views.briefing.design import design_view
 from capgame.views.drill import RunbookEntry, ScenarioRow, preview_scenario, runbook_entries, scenario_row
 from capgame.views.playback.result import warm_up
@@ -87,11 +86,12 @@ class DrillScreen(BriefingScreen):
 
     @property
     def _is_current(self) -> bool:
-        """Whether the table is about the design on the map."""
+        """Whether the table is about the design on the map, and the present runbook."""
         test = self.drill.test
         if test is None or self.plan.undecided_product is not None or (self.design and self.design.draft.unplaced):
             return False
-        return replace(test.choices, seed="", moves=()) == self.plan.design
+        design = replace(test.choices, seed="", moves=())
+        return design == self.plan.design and test.runbook == self.drill.runbook
 
     @property
     def result(self) -> RunResult | None:
@@ -126,8 +126,8 @@ class DrillScreen(BriefingScreen):
     def title_note(self) -> StyledText:
         """Return the seed if it is not the level's own, the score to aim for after a win, and the player's best."""
         parts: list[StyledText] = []
-        if canonical_seed(self.drill.seed) != canonical_seed(self.drill.level.seed):
-            parts.append(Span(tr("screens.night", night=self.drill.seed), "muted"))
+        if not self.drill.is_on_own_seed:
+            parts.append(Span(tr("drill.other-night", night=self.drill.seed), "muted"))
         if len(self.plan.chooser.products) > 1:  # the tabs have the verdict's place
             parts.append(self._verdict())
         result, known = self.result, self.drill.best_known
@@ -137,7 +137,8 @@ class DrillScreen(BriefingScreen):
             label = tr("drill.best-known", score=known)
             is_matched = result.score >= known
             parts.append(Span(f"{BEST_KNOWN_MARK} {label}", "ok", True) if is_matched else Span(label, "muted"))
-        parts.append(self._best_text())
+        if self.drill.is_on_own_seed:
+            parts.append(self._best_text())
         return join_styled("  ", parts)
 
     @property
@@ -171,7 +172,8 @@ class DrillScreen(BriefingScreen):
 
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         if binding.id == "plan.start":
-            return None if self._is_current else ("↵", tr("drill.key-test"))
+            has_failed = self.drill.test is not None and self.drill.test.has_failed
+            return ("↵", tr("drill.key-test")) if has_failed or not self._is_current else None
         if str(binding.id).startswith("drill."):
             return self._drill_hint(binding) if self.page is Page.CHOICE else None
         if binding.id == "plan.page_down" and self.body.show_vertical_scrollbar and not self._is_current:
@@ -253,7 +255,7 @@ class DrillScreen(BriefingScreen):
             result = drill.test.results.get(scenario) if drill.test and self._is_current else None
             entries = runbook_entries(drill.config(self.plan.design, scenario), drill.runbook, result)
         description = preview_scenario(drill.level, drill.seed, scenario).description if drill.test is None else ""
-        return scenario_row(scenario, description, drill.test, drill.previous, entries)
+        return scenario_row(scenario, description, drill.test, drill.previous, entries, self._product.name)
 
     def _lesson_text(self) -> StyledText:
         if not (self._shows_lesson and self._is_current):
@@ -267,7 +269,8 @@ class DrillScreen(BriefingScreen):
 
     def _explain(self, result: RunResult | None) -> None:
         """Make `_analysis` that of a scenario's result, and have its account worked out."""
-        if result is (self._analysis and self._analysis.result):
+        explained = self._analysis.result if self._analysis else None
+        if result is explained:
             return
         self._analysis = None
         self.workers.cancel_group(self, "account")

@@ -89,14 +89,13 @@ class Campaign:
     ) -> None:  # fmt: skip
         self.progress = progress
         self._drills: dict[tuple[str, str, str], DrillState] = {}  # by level key, hash and seed
-        self._wanted_scenario = ""  # the row to select when a drill is next used
+        self._nights = NightPicker(progress, {level_key(level): seed} if seed else {})
         self.level = level
         self.opponent: Opponent | None = None  # replaces the best run as the rival on its night
         self._received: Level | None = None
         self.is_visiting = False  # the level came with another player's run, and is not where this player left off
         self._load, self._initial_level = load, self.level
         self._main_only: Catalogue | None = None  # serves a new player until another level is needed
-        self._nights = NightPicker(progress, {self.key: seed} if seed else {})
         self._offers = {self.key: offer} if offer else {}  # the last offer used, by level key
         self._knobs: dict[tuple[str, str], KnobValues] = {}  # the last values used, by level key and offer
         self._placements: dict[str, Placement] = {}  # by level hash; all offers share one
@@ -112,7 +111,8 @@ class Campaign:
         self._level = level
         if level.drill and level.forced is not None and not self.backend:
             self._level = without_forced_cause(level)
-            self._wanted_scenario = level.forced.name
+            assert self.drill is not None, "the level is a drill"
+            self.drill.scenario = level.forced.name
 
     @property
     def drill(self) -> DrillState | None:
@@ -121,14 +121,21 @@ class Campaign:
             return None
         from capgame.tui.progress.drills import DrillState
 
-        seed = self._nights.reserve(self.level)
+        seed = self._nights.requested(self.level) or self.level.seed
         key = self.key, self.level.hash, canonical_seed(seed)
         if key not in self._drills:
             self._drills[key] = DrillState(self.level, seed, self.progress)
-        drill = self._drills[key]
-        drill.scenario = self._wanted_scenario or drill.scenario
-        self._wanted_scenario = ""
-        return drill
+        return self._drills[key]
+
+    def reload_runbooks(self) -> None:
+        """Take each drill's runbook from the save again, as after an import."""
+        for drill in self._drills.values():
+            drill.load_runbook()
+
+    def leave_drill(self) -> None:
+        """Return the selected drill to its own seed, if another was requested."""
+        if self.drill:
+            self._nights.request(self.level, "")
 
     @property
     def shift_level(self) -> Level:
@@ -194,8 +201,8 @@ class Campaign:
 
     def request_level(self, level: Level, offer: str, seed: str) -> None:
         """Select a level, even a locked one, as if the game had been started with it."""
-        self.level = level
         self._nights.request(level, seed)
+        self.level = level
         if offer:
             self.set_plan(offer, {})
 

@@ -22,24 +22,29 @@ from capgame.levels.placement import Placement
 from capgame.levels.scenarios import force_cause, scenario_names
 from capgame.records.best_known import Distinction
 from capgame.records.designs import KeptMove, Runbook, SavedDesign
-from capgame.records.progress import Progress
+from capgame.records.progress import Progress, TemporaryProgress
 from capgame.records.runbook import design_of, keep_moves, schedule_move, schedule_moves
 from capgame.tui.progress.courses import write_course
 from capgame.tui.progress.last_attempts import Retry
+from capgame.values.seed import canonical_seed
 from capgame.views.drill import DrillTest
 
 
 class DrillState:
-    """`level` is the whole drill, which every test plays on `seed`. The runbook starts as the latest design's."""
+    """`level` is the whole drill, which every test plays on `seed`.
+
+    Only tests on the level's own seed are saved, or a player could shop for a lucky one.
+    """
 
     def __init__(self, level: Level, seed: str, progress: Progress) -> None:
         self.level = level
         self.seed = seed
-        self._progress = progress
+        self.is_on_own_seed = canonical_seed(seed) == canonical_seed(level.seed)
+        self._progress = progress if self.is_on_own_seed else TemporaryProgress(progress)
         self.scenarios = scenario_names(level)
         self.scenario = self.scenarios[0]
-        latest = self._latest_design
-        self.runbook: Runbook = latest.runbook if latest else ()
+        self.runbook: Runbook = ()
+        self.load_runbook()
         self.test: DrillTest | None = None
         self.previous: DrillTest | None = None  # the last complete test of another design or runbook
         self.best_known: int | None = None  # measured after the first three stars
@@ -57,8 +62,12 @@ class DrillState:
 
     @property
     def _latest_design(self) -> SavedDesign | None:
-        designs = self._progress.for_text(self.level).designs(level_key(self.level))
-        return designs[-1] if designs else None
+        return self._progress.permanent.latest_design(level_key(self.level))
+
+    def load_runbook(self) -> None:
+        """Start from the runbook of the latest saved design, even if the level has been edited since."""
+        if latest := self._latest_design:
+            self.runbook = latest.runbook
 
     def config(self, design: RunChoices, scenario: str) -> RunConfig:
         return replace(design, seed=self.seed).config(self._nights[scenario])
@@ -83,14 +92,17 @@ class DrillState:
         return Retry(moves, self.level.duration_us, placements=placements)
 
     def keep_moves(self, config: RunConfig, moves: TimedMoves, unreached: Mapping[str, Placement]) -> None:
-        """Make a shift's moves its scenario's runbook.
+        """Make a shift's moves its scenario's runbook. Those that its design couldn't make stay for another design.
 
         `unreached` has, by their text, the planned moves that the shift never came to. They keep their placement.
         """
         kept = []
         for new, (_, move) in zip(keep_moves(config, moves), moves, strict=True):
             kept.append(replace(new, placement=unreached.get(move.text, new.placement)))
-        self.set_moves(config.level.cause, tuple(kept))
+        scenario = config.level.cause
+        earlier = [old for old in self.runbook if old.scenario == scenario]
+        left_out = [old for old in earlier if schedule_move(config, old) is None]
+        self.set_moves(scenario, (*left_out, *kept))
 
     def set_moves(self, scenario: str, moves: Runbook) -> None:
         others = [kept for kept in self.runbook if kept.scenario != scenario]
@@ -99,17 +111,17 @@ class DrillState:
     def begin_test(self, design: RunChoices) -> None:
         """Make a design and the runbook the ones under test. `finish_test` plays them."""
         choices = self.choices(design)
-        if self.test is not None and self.test.choices == choices and None not in self.test.results.values():
+        if self.test is not None and self.test.choices == choices and not self.test.has_failed:
+            self.test = replace(self.test, runbook=self.runbook)  # it may differ in moves that are left out
             return
         if self.test is not None and self.test.result is not None:
             self.previous = self.test
-        self.test = DrillTest(self.level, choices)
+        self.test = DrillTest(self.level, choices, self.runbook)
 
     async def finish_test(self, jobs: JobRunner, on_row: Callable[[], None] = lambda: None) -> RunResult | None:
         """Play the scenarios under test, and save the result. Return None if one failed, or another test has begun."""
         assert self.test is not None, "a test must have begun"
         choices = self.test.choices
-        runbook = self.runbook
 
         async def play(scenario: str, job: Job[RunResult]) -> None:
             result = await jobs.run(job)
@@ -121,7 +133,7 @@ class DrillState:
         await asyncio.gather(*(play(name, job) for name, job in missing.items() if name not in self.test.results))
         result = self.test.result if self.test.choices == choices else None
         if result is not None:
-            self._save(ScoredRun(self.level, result), runbook)
+            self._save(ScoredRun(self.level, result), self.test.runbook)
         return result
 
     async def compare_with_best_known(self, jobs: JobRunner, result: RunResult) -> None:
@@ -135,10 +147,10 @@ class DrillState:
     def _save(self, run: ScoredRun, runbook: Runbook) -> None:
         """Record a test. Testing the latest design again, as the screen does when it opens, counts for nothing."""
         design = design_of(run, runbook)
-        if design == self._latest_design:
+        key = level_key(self.level)
+        if design in self._progress.for_text(self.level).designs(key)[-1:]:
             return
         result = run.result
-        key = level_key(self.level)
         self._progress.record(result, key=key, is_editable=not self.level.shipped, design=design)
         best = self._progress.for_text(self.level).best_run(key)
         if best is not None and (best.night, best.score) == (result.seed, result.score):
