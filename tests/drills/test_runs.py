@@ -29,6 +29,7 @@ from tests.support.drills import (
     REGIONS,
     RTT_MS,
     SHORTHAND_DRILL,
+    TWO_PRODUCTS,
     level_file,
     level_of,
 )
@@ -301,19 +302,6 @@ def test_the_details_list_tonight_once_although_two_faults_have_alternatives():
     outcomes = finish(rerun_with_each_cause(ScoredRun(level_of(text), capgame.run(text))))
     assert [outcome.tonight for outcome in outcomes] == [True, False, False, False]
     assert len({outcome.cause for outcome in outcomes}) == 4
-
-
-TWO_PRODUCTS = """\
-capgame: 1
-id: three-regions
-drill: on
-cluster: {regions: {east: {nodes: n1 n2, clients: 8/s}, west: {nodes: n3, clients: 4/s}}}
-products:
-  cart: {share: 70%, workload: {kind: register}, strategies: {raft: {}}, score: {uptime: 50%}}
-  bank: {share: 30%, workload: {kind: register}, strategies: {majority: {}}, score: {uptime: 90%}}
-duration: 8s
-faults: [{at: 2s, crash: east or west}]
-"""
 
 
 def test_a_sweep_counts_the_failures_of_all_products_and_a_row_names_its_product(tmp_path):

@@ -20,7 +20,7 @@ from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.drill.screen import DrillScreen
 from capgame.tui.messages import OpenBriefing, SaveImported
 from capgame.views.playback.pasted_code import verify_pasted_code
-from tests.support.drills import CLUSTER, DRILL, NAMED_DRILL, SHORTHAND_DRILL, level_file, level_of
+from tests.support.drills import CLUSTER, DRILL, NAMED_DRILL, SHORTHAND_DRILL, TWO_PRODUCTS, level_file, level_of
 from tests.support.players import playing
 from tests.support.quotes import quote
 
@@ -313,3 +313,14 @@ async def test_a_runbook_survives_an_import_and_an_edit_of_the_level(tmp_path):
         assert (await until_tested(player)).runbook == runbook
     async with drilling(tmp_path / "ours", TEXT.replace("eu: 6/s", "eu: 7/s")) as player:
         assert (await until_tested(player)).runbook == runbook
+
+
+async def test_the_table_has_the_meters_of_the_product_whose_tab_is_open(tmp_path):
+    cart, bank = headless(tmp_path, TWO_PRODUCTS, cause="east").products
+    assert cart.uptime.spent != bank.uptime.spent
+    async with drilling(tmp_path, TWO_PRODUCTS) as player:
+        await run_test(player)
+        for product in (cart, bank):
+            assert f"max {int(product.uptime.budget)}" in player.text
+            assert str(product.uptime.spent) in row(player, "east").split()
+            await player.press("tab")

@@ -38,6 +38,17 @@ faults:
 DRILL = "drill: on\n"
 SHORTHAND_DRILL = ANY_REGION + DRILL
 NAMED_DRILL = NAMED_CAUSES + DRILL
+TWO_PRODUCTS = """\
+capgame: 1
+id: three-regions
+drill: on
+cluster: {regions: {east: {nodes: n1 n2, clients: 8/s}, west: {nodes: n3, clients: 4/s}}}
+products:
+  cart: {share: 70%, workload: {kind: register}, strategies: {raft: {}}, score: {uptime: 50%}}
+  bank: {share: 30%, workload: {kind: register}, strategies: {majority: {}}, score: {uptime: 90%}}
+duration: 8s
+faults: [{at: 2s, crash: east or west}]
+"""
 
 
 def level_of(text):
