@@ -108,6 +108,15 @@ plays:
     moves:
       - page 1 + 3s freeze n2 if coasts-split
       - page 1 + 3s freeze n5 if coasts-split or atlantic-cut
+      - page 1 + 3s freeze n1 if pacific-cut
+      - page 1 + 3s route eu n2 if eu-overheats
+    expect: [stars is 3]
+  - name: sell and apologise
+    strategy: crdt
+    knobs: {place: "asia:1 east:3 eu:1"}
+    moves:
+      - page 1 + 3s freeze n2 if coasts-split
+      - page 1 + 3s freeze n5 if coasts-split or atlantic-cut
       - page 1 + 9s freeze n1 if pacific-cut
       - page 1 + 0s route eu n2 if eu-overheats
     expect: [stars is 3, counts.oversold >= 15]

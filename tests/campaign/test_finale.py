@@ -16,7 +16,7 @@ from capgame.strategies import STRATEGIES
 from tests.support.sampling import soak_size
 
 FINALE = "launch-day"
-THREE_STAR_PLAYS = ["reference", "best escrow", "best raft", "best primary-backup"]
+THREE_STAR_PLAYS = ["sell and apologise", "best escrow", "best raft", "best primary-backup"]
 
 
 def all_designs(level):
@@ -42,7 +42,7 @@ def test_the_main_line_ends_with_a_drill_that_fits_a_narrow_screen():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("play", "spends_correctness"), [("reference", True), ("best escrow", False)])
+@pytest.mark.parametrize(("play", "spends_correctness"), [("sell and apologise", True), ("best escrow", False)])
 def test_one_three_star_design_spends_correctness_and_another_uptime(play, spends_correctness):
     result = capgame.run(FINALE, play=play)
     assert result.stars == 3
