@@ -72,7 +72,7 @@ lesson: {choice: on, without: plan}
 
 hints:
   - Four requests in five are reads. When the isle is cut off, does it have the R machines that a read needs?
-  - With R = 1, a machine that has missed a write is believed. With W = 2, both sides of a cut confirm writes that the other never sees. With W = 5, one dead machine stops them all.
+  - With R = 1, a machine that has missed a write is believed. With W = 2, both sides of a cut may confirm writes that the other never sees. With W = 5, one dead machine stops them all.
   - Pick quorum, with one machine in the city and two each on the farm and the isle. Set R to 2. Then W = 4 pays in refused writes, and W = 3 in old doses.
 
 debrief:
