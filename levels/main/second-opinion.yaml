@@ -56,8 +56,8 @@ score:
 show:
   details: [knobs]
   settings:
-    r: {say: "Replicas a read waits for (R): {}", values: [1, 2, 3, 4, 5]}
-    w: {say: "Replicas a write waits for (W): {}", values: [1, 2, 3, 4, 5]}
+    r: {say: "Replicas a read waits for: {}", values: [1, 2, 3, 4, 5]}
+    w: {say: "Replicas a write waits for: {}", values: [1, 2, 3, 4, 5]}
 
 plays:
   - {name: idle, strategy: quorum, expect: [outcome is lost]}
