@@ -289,7 +289,8 @@ class Judge:
         """List a charge under its operation, and log it if it is the first of its kind for that client group."""
         self._charges_by_operation.setdefault(op.id, []).append(len(self.charges))
         self.charges.append(charge)
-        self._note_wronged(op)
+        if charge.price or self._is_forbidden(charge.anomaly):  # the timeline leaves out what the meter does
+            self._note_wronged(op)
         self._note_missed_version(charge.anomaly)
         if self.log.is_first(f"{op.group} {charge.anomaly.kind}"):
             self.log.emit(AnomalyCharged(self.timeline.now, charge.anomaly))

@@ -4,7 +4,7 @@
    deadline passed. So a failure is never earlier than the fault that caused it.
 2. A request past its deadline counts as refused until its late answer comes.
 3. A wrong answer is filed under the time when it was given, even if only the final check found it. It no longer counts
-   as served, but as on the meters it can also be late or refused.
+   as served, but as on the meters it can also be late or refused. One that the level makes free stays served.
 """
 
 from __future__ import annotations
