@@ -20,11 +20,12 @@ def possible_budgets(level: Level, night: str) -> list[list[tuple[Decimal, Decim
     known = as_announced(level, night)
     cause_by_crowd = {cause.clients: cause for cause in known.causes}
     if len(cause_by_crowd) <= 1:
-        return [_budgets(level, night)]
-    return [_budgets(force_cause(level, cause.name), night) for cause in cause_by_crowd.values()]
+        return [night_budgets(level, night)]
+    return [night_budgets(force_cause(level, cause.name), night) for cause in cause_by_crowd.values()]
 
 
-def _budgets(level: Level, night: str) -> list[tuple[Decimal, Decimal]]:
+@cached_by_identity
+def night_budgets(level: Level, night: str) -> list[tuple[Decimal, Decimal]]:
     """Return each product's budgets. They depend on the night's requests, and not on the strategy."""
     with closing(Session(with_stand_in(configure_run(level, seed=night)), traced=False)) as session:
         tallies = (service.judge.meters.tally for service in session.services)

@@ -11,7 +11,7 @@ from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
 from capgame.game.runs import ScoredRun
 from capgame.game.scenarios import drill_result, severity
-from capgame.i18n import Wording, current_wording, punctuate, tr, tr_prose
+from capgame.i18n import Wording, current_wording, join_sentences, punctuate, tr, tr_prose
 from capgame.levels.forecast import BEFORE_SHIFT
 from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
@@ -23,7 +23,9 @@ from capgame.runtime.identity_cache import cached_by_identity
 from capgame.values.units import format_clock
 from capgame.views.briefing.details import RegionPlan, region_plans
 from capgame.views.briefing.fault_scenes import FaultScene, fault_scenes
+from capgame.views.debrief.notes import describe_first_case
 from capgame.views.debrief.rows import ResultRow, play_row
+from capgame.views.debrief.view import DebriefView
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.forecast.view import ForecastView
 from capgame.views.wording.designs import describe_relocation
@@ -122,6 +124,14 @@ def scenario_row(
     earlier = previous.results.get(name) if previous else None
     change = _score_change(earlier, result) if earlier else None
     return ScenarioRow(name, _result_row(result, test.level, product, current_wording()), "", change, tuple(runbook))
+
+
+def scenario_report(run: ScoredRun, report: DebriefView) -> DebriefView:
+    """Return a scenario's report for the table. The map's heading has its cause, and its main item names a victim."""
+    items = list(report.items)
+    if items:
+        items[0] = replace(items[0], why=join_sentences(items[0].why, describe_first_case(run, items[0].item)))
+    return replace(report, cause="", items=tuple(items))
 
 
 def _score_change(earlier: RunResult, result: RunResult) -> ScoreChange | None:

@@ -53,11 +53,7 @@ score:
   prices: {new-old-inversion: 0}
   stars: [620, 720]
 
-show:
-  details: [knobs]
-  settings:
-    r: {say: "Replicas a read waits for: {}", values: [1, 2, 3, 4, 5]}
-    w: {say: "Replicas a write waits for: {}", values: [1, 2, 3, 4, 5]}
+show: {details: [knobs]}
 
 plays:
   - {name: idle, strategy: quorum, expect: [outcome is lost]}

@@ -32,7 +32,7 @@ _BAR_WIDTH_MAX = 34
 
 class ScenarioTable(NamedTuple):
     rows: tuple[ScenarioRow, ...]
-    limits: LimitsView
+    limits: LimitsView  # of the selected row; each bar is drawn against its own
     selected: int
     has_focus: bool  # the arrows select a row, and not a slider
     is_outdated: bool  # the design has changed since these results
@@ -103,7 +103,8 @@ def _draw_row(canvas: Canvas, y: int, row: ScenarioRow, columns: _Columns, *, is
     elif row.runbook:
         canvas.put(end + 1, y, f"▲{len(row.runbook)}", palette.you)
     if row.result is None:
-        canvas.put(left, y, clip(row.placeholder, canvas.width - left), palette.data)
+        x = left if row.runbook else left - _MOVES_WIDTH + 1
+        canvas.put(x, y, clip(row.placeholder, canvas.width - x), palette.data)
         return
     _draw_result(canvas, y, row.result, columns, is_outdated=is_outdated)
     if row.change is not None and not is_outdated:

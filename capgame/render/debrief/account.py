@@ -52,10 +52,11 @@ def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None, r
     return _shown_items(blocks)
 
 
-def draw_main_reason(canvas: Canvas, report: DebriefView, remark: str = "") -> tuple[list[ItemView], int]:
-    """Draw as much of the account as fits, and don't count the rest. Return the items and the number of rows drawn."""
-    blocks = _choose_blocks(canvas, report, remark, picture_rows=0)
-    return _shown_items(blocks), _draw_blocks(canvas, report, blocks)
+def draw_main_reason(canvas: Canvas, report: DebriefView) -> list[ItemView]:
+    """Draw as much of the account as fits, without a line on the rest. Return the items for which there was room."""
+    blocks = _choose_blocks(canvas, report, remark="", picture_rows=0)
+    _draw_blocks(canvas, report, blocks)
+    return _shown_items(blocks)
 
 
 def item_row(view: ItemView, example: str, *, is_selected: bool) -> StyledText:

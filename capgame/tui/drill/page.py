@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import partial
 
 from textual.app import ComposeResult
@@ -15,7 +14,7 @@ from capgame.render.canvas import Canvas, Span
 from capgame.render.debrief.account import draw_main_reason
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.timeline.forecast import draw_forecast
-from capgame.render.timeline.result import draw_shift_overview
+from capgame.render.timeline.result import draw_shift_overview, least_overview_height
 from capgame.tui.briefing.choice import ChoicePage
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text
@@ -25,8 +24,6 @@ from capgame.views.briefing.design import DesignView
 from capgame.views.debrief.view import DebriefView
 from capgame.views.drill import RunbookEntry
 from capgame.views.forecast.view import ForecastView
-
-REASON_ROWS_MAX = 3  # on a short screen, where the timeline gets any that the reason leaves
 
 
 class DrillPage(ChoicePage):
@@ -62,7 +59,7 @@ class DrillPage(ChoicePage):
         self.remove_class("-tested")
         self._forecast.update(partial(draw_forecast, forecast=forecast) if forecast else lambda _: 0)
 
-    def show_result(self, report: DebriefView | None, lesson: StyledText) -> None:
+    def show_result(self, report: DebriefView | None, lesson: StyledText, *, is_tall: bool) -> None:
         """Show the selected scenario's timeline and main reason, or a `lesson` in place of the reason.
 
         `report` is None while the scenario is being played.
@@ -70,32 +67,24 @@ class DrillPage(ChoicePage):
         self.add_class("-tested")
         self.set_class(bool(lesson), "-solved")
         self._lesson.update(lesson)
-        if report is not self._report:
+        if report is not None:  # on a short screen, the reason needs the spare rows more
+            self._night.styles.max_height = None if is_tall else least_overview_height(report)
+        if report != self._report:
             self._report = report
             self._marked = []
             self._reason.update(self._draw_reason)
             self._night.update(self._draw_night)
 
-    def _draw_reason(self, canvas: Canvas) -> int:
+    def _draw_reason(self, canvas: Canvas) -> None:
         """Draw the account, and have the timeline mark only the items for which there was room."""
-        if self._report is None:
-            return 0
-        report = replace(self._report, cause="")  # the map's heading has it
-        area = canvas if canvas.height else canvas.blank(canvas.width, REASON_ROWS_MAX)
-        shown, height = draw_main_reason(area, report, _victim(report))
+        shown = draw_main_reason(canvas, self._report) if self._report else []
         if shown != self._marked:
             self._marked = shown
             self._night.call_later(self._night.update)
-        return height
 
     def _draw_night(self, canvas: Canvas) -> None:
         if self._report is not None:
             draw_shift_overview(canvas, self._report, self._marked)
-
-
-def _victim(report: DebriefView) -> str:
-    """Return the example of the main harm, if that is a wrong answer."""
-    return report.examples[0] if report.items and report.items[0].is_wrong_answer else ""
 
 
 def _runbook_text(entries: Sequence[RunbookEntry]) -> StyledText:

@@ -31,7 +31,16 @@ from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, StartShift
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.way_on import SIDE_LEVEL_KEYS, WayOn, find_way_on
 from capgame.views.briefing.design import design_view
-from capgame.views.drill import RunbookEntry, ScenarioRow, preview_scenario, runbook_entries, scenario_row
+from capgame.views.debrief.view import DebriefView
+from capgame.views.drill import (
+    RunbookEntry,
+    ScenarioRow,
+    preview_scenario,
+    runbook_entries,
+    scenario_report,
+    scenario_row,
+)
+from capgame.views.playback.chooser import scenario_limits
 from capgame.views.playback.result import warm_up
 from capgame.views.race import Opponent
 from capgame.views.rival import describe_race
@@ -237,10 +246,11 @@ class DrillScreen(BriefingScreen):
         rows = tuple(map(self._row, drill.scenarios))
         selected = drill.scenarios.index(drill.scenario)
         has_focus = plan.knob_index == MAP_ROW
-        page.show_table(ScenarioTable(rows, self._product.limits, selected, has_focus, not self._is_current))
+        limits = scenario_limits(drill.night, drill.seed, self._product_index)
+        page.show_table(ScenarioTable(rows, limits, selected, has_focus, not self._is_current))
         if drill.test is not None and drill.test.choices.offer == self._campaign.selected_offer:
             self._explain(drill.test.results.get(drill.scenario))
-            page.show_result(self._analysis and self._analysis.report, self._lesson_text())
+            page.show_result(self._scenario_report, self._lesson_text(), is_tall=self.is_tall)
         else:
             self._explain(None)
             page.show_forecast(preview.forecast)
@@ -266,6 +276,10 @@ class DrillScreen(BriefingScreen):
         return join_styled(
             "\n", (Span(self.plan.briefing.lesson, bold=True) if self.plan.briefing.lesson else "", side_levels)
         )
+
+    @property
+    def _scenario_report(self) -> DebriefView | None:
+        return self._analysis and scenario_report(self._analysis.run, self._analysis.report)
 
     def _explain(self, result: RunResult | None) -> None:
         """Make `_analysis` that of a scenario's result, and have its account worked out."""

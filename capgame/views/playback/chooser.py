@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from capgame.analyses.budgets import possible_budgets
+from capgame.analyses.budgets import night_budgets, possible_budgets
 from capgame.levels.forecast import as_announced
 from capgame.levels.level import Level
 from capgame.levels.offer_names import offer_names_by_product
 from capgame.views.briefing.cards import find_matching_offer
 from capgame.views.briefing.chooser import ChooserView, LevelExperience, build_chooser_view
-from capgame.views.briefing.limits import limits_view
+from capgame.views.briefing.limits import LimitsView, limits_view
 from capgame.views.playback.start import start_view
 
 
@@ -27,3 +27,8 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
         start = None if level.placement else start_view(level, picked.name, knobs, index, is_picked=product in picks)
         openings.append((limits_view(level, index, budgets), start))
     return build_chooser_view(level, picks, experience, night, openings)
+
+
+def scenario_limits(scenario: Level, night: str, product: int) -> LimitsView:
+    """Return a product's exact limits in one scenario of a drill. They follow that scenario's requests."""
+    return limits_view(scenario, product, [night_budgets(scenario, night)[product]])
