@@ -25,7 +25,7 @@ _GAP = 2
 _NAME_WIDTH_MAX = 18
 _MOVES_WIDTH = len(" ▲2!")
 _FIGURE_WIDTH_MIN = 3
-_VERDICT_WIDTH_MIN = len("lost 202")
+_VERDICT_WIDTH_MIN = len("★★★ 1000")
 _CHANGE_WIDTH = len(" ↑480")
 _BAR_WIDTH_MAX = 34
 
