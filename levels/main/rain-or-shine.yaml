@@ -139,6 +139,14 @@ plays:
       - 57s refund 28 if north-first or north-rush or early-north
       - 57s refund 54 if early-south
     expect: [stars is 3]
+  - name: fallback crdt TAJI9
+    strategy: crdt
+    seed: TAJI9
+    moves:
+      - 0s repair n1
+      - page 1 + 27s repair n1
+      - page 1 + 46s repair n1
+    expect: [stars is 2]
 lesson: {choice: on}
 
 hints:
