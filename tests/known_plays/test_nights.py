@@ -17,6 +17,8 @@ from capgame.tui.progress.nights import NightPicker
 from tests.known_plays import nights
 from tests.support.sampling import level_names, sample_cases, soak_size
 
+DEALT_LEVELS = [name for name in level_names() if not find_level(name).drill]  # a drill has only its own seed
+
 
 def reference_stars(level, seed):
     play = resolve_play(level, reference_play(level), seed)
@@ -29,7 +31,7 @@ def returning_player(folder, **saved):
     return NightPicker(progress, {})
 
 
-@pytest.mark.parametrize("name", level_names())
+@pytest.mark.parametrize("name", DEALT_LEVELS)
 def test_a_level_has_twenty_nights_and_several_of_each_cause(name):
     level = find_level(name)
     seeds = checked_nights(level)
@@ -40,14 +42,14 @@ def test_a_level_has_twenty_nights_and_several_of_each_cause(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", sample_cases(level_names(), 8))
+@pytest.mark.parametrize("name", sample_cases(DEALT_LEVELS, 8))
 def test_the_reference_earns_three_stars_on_the_last_checked_night(name):
     level = find_level(name)
     assert reference_stars(level, checked_nights(level)[-1]) == 3
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("name", level_names())
+@pytest.mark.parametrize("name", DEALT_LEVELS)
 def test_the_reference_earns_three_stars_on_every_checked_night(name):
     level = find_level(name)
     seeds = checked_nights(level)[: soak_size(nights.NIGHTS, 2)]
