@@ -28,6 +28,7 @@ from capgame.render.text import clip, wrap
 from capgame.tools.maelstrom.viewer.screen import MaelstromScreen
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.screen import DebriefScreen
+from capgame.tui.drill.screen import DrillScreen
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import OpenLevel
@@ -156,9 +157,21 @@ async def briefing(player: Player, name: str) -> None:
     await player.press("tab", "tab")
 
 
+async def table(player: Player) -> None:
+    """Test the design, and look at every row and at the saved designs."""
+    screen = player.app.screen
+    await player.press("enter")
+    await player.until(lambda: screen.result is not None)
+    for _ in screen.drill.scenarios:
+        await player.press("f")
+        await rest(player)
+    await look_at(player, "m")
+    await look_at(player, "?")
+
+
 async def shift(player: Player) -> None:
     """At the first pause, or else halfway, open every panel and start every move; then let the shift run to its end."""
-    await reach(player, ShiftScreen, "enter")
+    await reach(player, ShiftScreen, "o" if isinstance(player.app.screen, DrillScreen) else "enter")
     await player.press("enter")  # starts the clock if it waits for a plan
     live = player.shift.live
     while live.running and live.session.now < live.session.duration // 2:
@@ -195,6 +208,8 @@ async def debrief(player: Player) -> None:
 def test_briefing_shift_and_debrief_are_not_clipped(tour: Tour, name: str) -> None:
     async def way(player: Player) -> None:
         await briefing(player, name)
+        if isinstance(player.app.screen, DrillScreen):
+            await table(player)
         await shift(player)
         await debrief(player)
 

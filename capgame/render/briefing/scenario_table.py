@@ -13,7 +13,7 @@ from typing import NamedTuple
 from capgame.i18n import tr
 from capgame.render.budget import BUDGET_COLOURS, Gauge, draw_bar
 from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.text import clip, first_that_fits, text_width
+from capgame.render.text import clip, first_that_fits, text_width, wrap_whole_sentences
 from capgame.views.briefing.limits import LimitsView
 from capgame.views.debrief.rows import ResultRow
 from capgame.views.drill import ScenarioRow
@@ -87,10 +87,7 @@ def _draw_headings(canvas: Canvas, table: ScenarioTable, columns: _Columns, hidd
     end = canvas.put(left, 0, limits.uptime_name.harm, palette.unanswered, bold=True)
     end = canvas.put(end + 1, 0, limits.uptime, palette.data)
     end = canvas.put(max(right, end + _GAP), 0, limits.correctness_name.harm, palette.wrong, bold=True)
-    room = canvas.width - end - 1
-    canvas.put(
-        end + 1, 0, first_that_fits(room, *limits.correctness) or clip(limits.correctness[-1], room), palette.data
-    )
+    canvas.put(end + 1, 0, first_that_fits(canvas.width - end - 1, *limits.correctness), palette.data)
 
 
 def _draw_row(canvas: Canvas, y: int, row: ScenarioRow, columns: _Columns, *, is_outdated: bool) -> None:
@@ -104,7 +101,8 @@ def _draw_row(canvas: Canvas, y: int, row: ScenarioRow, columns: _Columns, *, is
         canvas.put(end + 1, y, f"▲{len(row.runbook)}", palette.you)
     if row.result is None:
         x = left if row.runbook else left - _MOVES_WIDTH + 1
-        canvas.put(x, y, clip(row.placeholder, canvas.width - x), palette.data)
+        lines = wrap_whole_sentences(row.placeholder, canvas.width - x, 1, clauses=True)  # the map has all of it
+        canvas.put(x, y, "".join(lines), palette.data)
         return
     _draw_result(canvas, y, row.result, columns, is_outdated=is_outdated)
     if row.change is not None and not is_outdated:

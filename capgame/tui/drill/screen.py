@@ -254,7 +254,9 @@ class DrillScreen(BriefingScreen):
         else:
             self._explain(None)
             page.show_forecast(preview.forecast)
-        page.show_offers(self._product, plan.chooser, plan.briefing, plan.knob_index, nudge=self._nudge)
+        chooser = plan.chooser if self.is_tall else replace(plan.chooser, moves=())  # the details list them too
+        page.show_offers(self._product, chooser, plan.briefing, plan.knob_index, nudge=self._nudge)
+        page.set_class(self._nudge, "-nudged")
         if self._rival:
             self._show_rival(self._rival)
 
