@@ -5,7 +5,7 @@ title: Second Opinion
 act: 2
 number: 8
 teaches: >
-  Of N replicas, a read waits for R and a write for W. With R + W > N, no read misses a confirmed write, and you choose which of the two fails first.
+  Of N replicas, a read waits for R and a write for W. With R + W > N, no read misses a confirmed write. A smaller sum refuses less, and pays in stale reads.
 story: >
   Three vets share their charts, and most requests are reads. A nurse who reads an old dose gives the hamster what the
   horse was meant to have.
