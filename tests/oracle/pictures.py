@@ -1,7 +1,7 @@
 """Checks the pictures of the copies against the replicas themselves, by a plain pass over the whole history.
 
 An update that is less than a second old may be on its way, and one that a log has stored may not be applied yet. So
-a count has two bounds.
+a count has two bounds. In a week, the map leaves out what earlier nights lost (see docs/week.md).
 """
 
 from __future__ import annotations
@@ -30,9 +30,16 @@ def check_pictures(truth, view, report):
     sees_all = not any(node.seen_us_ago for node in view.nodes)
     report.add("picture: up to date", view.level, _current_but_different(service, view.copies, nodes))
     gaps = {name: _gaps(service, name, node) for name, node in nodes.items()}
+    gaps = _without_earlier_losses(service, gaps, truth.lost_by_dusk.get(view.product, set()))
     for picture in view.copies:
         report.add("picture: gaps", str(picture.counts), _miscounted(service, view.now, picture, gaps, sees_all))
         report.add("picture: stock", str(picture.counts), _wrong_stock(service, picture, nodes))
+
+
+def lost_updates(service):
+    """Return the acknowledged updates that no running replica holds now, as keys of `_gaps`."""
+    nodes = {name: service.cluster.machines[name].node for name in service.cluster.copies}
+    return _on_no_replica(service, {name: _gaps(service, name, node) for name, node in nodes.items() if node})
 
 
 def _current_but_different(service, pictures, nodes):
@@ -79,6 +86,25 @@ def _gaps(service, name, node):
         for key, op in updates
         if (shown := writes.get(values[key])) is None or shown.id < op.id
     }
+
+
+def _on_no_replica(service, gaps):
+    """Return the gaps that every replica of their key has."""
+    nowhere = set()
+    for gap in set().union(*filter(None, gaps.values())):
+        key = service.judge.history.operations[gap[1] - 1].key
+        replicas = (name for name in gaps if service.inspector.stores(name, key) is not False)
+        if all(gap in gaps[name] for name in replicas):
+            nowhere.add(gap)
+    return nowhere
+
+
+def _without_earlier_losses(service, gaps, lost_by_dusk):
+    """Return each replica's gaps, without the updates that were lost by dusk and have not come back since."""
+    if not lost_by_dusk:
+        return gaps
+    still_lost = lost_by_dusk & _on_no_replica(service, gaps)
+    return {name: {gap: own[gap] for gap in own if gap not in still_lost} for name, own in gaps.items()}
 
 
 def _miscounted(service, now, picture, gaps, sees_all):

@@ -16,6 +16,7 @@ from capgame.week import Week, dated_weeks, week_seed
 from tests.oracle.cases import check_cases
 from tests.oracle.debriefs import check_debrief, check_ending, check_labels
 from tests.oracle.generated import generated_run
+from tests.oracle.pictures import lost_updates
 from tests.oracle.previews import check_preview
 from tests.oracle.report import Report
 from tests.oracle.scenarios import TICK_US, level_choices, night_moves, random_move, scenario
@@ -96,6 +97,7 @@ class Watcher:
         self.session, self.name = session, name
         self._rng, self._report = rng, report
         self._truth = Truth(session)
+        self._truth.lost_by_dusk = {service.name: lost_updates(service) for service in session.services}
         self._checked = set()
 
     def play(self, moves, submit, previews):

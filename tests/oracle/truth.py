@@ -49,6 +49,7 @@ class Truth:
 
     def __init__(self, session):
         self.session = session
+        self.lost_by_dusk = {}  # by product, the updates that were on no replica when this night of a week began
         self._moments = {}
 
     def record(self):
