@@ -159,6 +159,22 @@ def test_a_design_that_is_built_in_the_browser_verifies_in_the_cli(site: Path) -
     assert "west:1 mid:0 east:2" in replayed.stdout
 
 
+@pytest.mark.soak
+def test_the_finale_is_tested_in_the_browser_and_verifies_in_the_cli(site: Path) -> None:
+    with profile() as context, served(site) as address:
+        player = Visitor(context, f"{address}#level=launch-day&strategy=raft")
+        player.until(tr("drill.goal"))
+        player.press("+", "Enter")
+        player.until(tr("report.lost").upper())
+        player.press("ArrowDown")
+        player.until(tr("drill.key-on-call"))
+        link = player.shared()
+    replayed = capgame("replay", link, "--json")
+    assert replayed.returncode == 0, replayed.stderr
+    assert "asia:1 west:0 east:4 eu:0" in replayed.stdout
+    assert all(cause.name in replayed.stdout for cause in find_level("launch-day").causes)
+
+
 def test_page_uses_the_browser_language(site: Path) -> None:
     set_language("zh_CN")
     with profile("zh-CN") as context, served(site) as address:
