@@ -10,12 +10,16 @@ REFERENCE_PLAY = "reference"  # the play that proves that a level can be won
 
 
 def par_moves(level: Level) -> int | None:
-    """Return the number of moves in the reference play under the cause that needs most, or None without one."""
+    """Return the number of moves in the reference play under the cause that needs most, or None without one.
+
+    A drill plays every cause, so its par counts the moves of all.
+    """
     play = next((play for play in level.plays if play.name == REFERENCE_PLAY), None)
     if play is None:
         return None
     moves = play.written or play.moves
-    return max((len(moves_for_cause(moves, cause.name)) for cause in level.causes), default=len(moves))
+    counts = [len(moves_for_cause(moves, cause.name)) for cause in level.causes]
+    return sum(counts) if level.drill else max(counts, default=len(moves))
 
 
 _BEST_LOSING_RESULT = {"outcome": "lost", "stars": 0, "score": 499}

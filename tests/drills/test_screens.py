@@ -9,6 +9,7 @@ from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.levels.reference_plays import par_moves
 from capgame.levels.scenarios import force_cause
 from capgame.playground.archive import list_own_levels
 from capgame.playground.opening import playground_text
@@ -159,3 +160,9 @@ async def test_a_received_drill_is_kept_once_among_the_players_levels(tmp_path):
             await player.press("enter")
             await player.until(lambda: player.app.campaign.opponent is not None)
         assert [own.hash for own in list_own_levels(Progress(tmp_path))] == [level.hash]
+
+
+@pytest.mark.parametrize(("text", "par"), [(NAMED_DRILL, 3), (NAMED_CAUSES, 2)])
+def test_a_drills_par_counts_the_moves_of_all_scenarios(text, par):
+    moves = "5s route eu n1 if east-down or west-down, 6s route eu home if west-down"
+    assert par_moves(level_of(f"{text}plays: [{{name: reference, moves: [{moves}]}}]\n")) == par
