@@ -8,16 +8,14 @@ from dataclasses import dataclass
 
 from capgame.analyses.cap_labels import offer_label
 from capgame.errors import BadInput, sanitize
-from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import RunChoices
 from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.levels.campaign import is_main_level, main_act, position_label
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
-from capgame.levels.placement import PLACE
 from capgame.strategies.cap import CapLabel
 from capgame.views.home import MAX_STARS, LevelRecord
-from capgame.views.wording.designs import name_with_design
+from capgame.views.wording.designs import changed_knobs, name_with_design
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,17 +98,6 @@ def _row(level: Level, record: LevelRecord | None, run: RunChoices | None) -> En
         return EndingRow(number, title, record, sanitize(record.offer), moves)
     design = "/".join(part.offer.name for part in config.parts)
     if run is not None:  # an older save has only the offer
-        design = " ".join((name_with_design(design, config.design), *_changed_knobs(level, config)))
+        design = " ".join((name_with_design(design, config.design), *changed_knobs(level, config)))
     label = CapLabel.UNKNOWN if level.products else offer_label(config)
     return EndingRow(number, title, record, design, moves, label)
-
-
-def _changed_knobs(level: Level, config: RunConfig) -> list[str]:
-    """Return `r=3` for each knob that differs from the offer's, unless the design's label shows it."""
-    in_label = {PLACE, *config.design.roles} if config.design else set()
-    offered = configure_run(level, offer=config.offer.name, seed=config.seed).knob_texts
-    changed = []
-    for name, value in config.knob_texts.items():
-        if name in level.plan_knobs and name not in in_label and value != offered.get(name):
-            changed.append(f"{name}={value}")
-    return changed

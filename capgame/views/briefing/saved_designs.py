@@ -9,9 +9,8 @@ from capgame.errors import BadInput, sanitize
 from capgame.game.config import configure_run
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.placement import PLACE
 from capgame.records.designs import SavedDesign, best_design
-from capgame.views.wording.designs import name_with_design
+from capgame.views.wording.designs import changed_knobs, name_with_design
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,8 +30,7 @@ def saved_design_rows(level: Level, designs: Sequence[SavedDesign]) -> list[Save
             config = configure_run(level, offer=design.offer, knobs=dict(design.knobs), seed=design.night)
         except BadInput:
             continue
-        on_map = {PLACE, *config.design.roles} if config.design else set()
-        details = [f"{name}={value}" for name, value in design.knobs if name not in on_map]
+        details = changed_knobs(level, config)
         if design.runbook:
             details.append(tr("drill.move-count", count=len(design.runbook)))
         if not level.drill or design.night != level.seed:

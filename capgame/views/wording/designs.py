@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from capgame.game.config import RunConfig, configure_run
 from capgame.game.placement import Design
 from capgame.i18n import join_names, join_sentences, region_name, tr, tr_term
-from capgame.levels.placement import Placement, format_counts, relocated_nodes
+from capgame.levels.level import Level
+from capgame.levels.placement import PLACE, Placement, format_counts, relocated_nodes
 from capgame.sim.moves import Move
 
 
@@ -34,6 +36,17 @@ def describe_design(design: Design) -> list[str]:
 def name_with_design(name: str, design: Design | None) -> str:
     """Return `raft 1-0-2 ♛east`, or the name alone in a level without placement."""
     return f"{name} {design_label(design)}" if design else name
+
+
+def changed_knobs(level: Level, config: RunConfig) -> list[str]:
+    """Return `r=3` for each knob that differs from the offer's, unless the design's label shows it."""
+    in_label = {PLACE, *config.design.roles} if config.design else set()
+    offered = configure_run(level, offer=config.offer.name, seed=config.seed).knob_texts
+    changed = []
+    for name, value in config.knob_texts.items():
+        if name in level.plan_knobs and name not in in_label and value != offered.get(name):
+            changed.append(f"{name}={value}")
+    return changed
 
 
 def describe_relocation(move: Move, before: Placement, after: Placement) -> str:
