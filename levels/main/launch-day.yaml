@@ -8,8 +8,8 @@ drill: on
 teaches: >
   Design for the failures that give no warning. Keep your moves for those that do, and for what no design can absorb.
 story: >
-  The 180 seats of the first liner to the Moon go on sale worldwide. A lost sale ends in court, and Raft takes at least
-  3 s to replace a leader.
+  Sell 180 seats to the Moon. An oversold seat costs 4 points, a lost sale 20. Raft takes seconds to replace a
+  leader, and a primary waits for two backups.
 
 cluster:
   regions:
@@ -17,7 +17,7 @@ cluster:
     west: {clients: 5/s}
     east: {nodes: n1 n2 n3 n4 n5, clients: 7/s}
     eu: {clients: 5/s}
-  rtt: {asia~west: 70ms, west~east: 50ms, east~eu: 60ms, asia~east: 120ms, west~eu: 110ms, asia~eu: 160ms}
+  rtt: {asia~west: 120ms, west~east: 40ms, east~eu: 90ms, asia~east: 130ms, west~eu: 120ms, asia~eu: 220ms}
 
 causes:
   # The two crowds are on opposite sides of Asia's cable, so no split of the seats serves both without a move.
@@ -27,36 +27,43 @@ causes:
   pacific-cut:
     was: Asia is cut off after a 3 s warning. The east is busy.
     clients: {asia: 5/s, west: 3/s, east: 9/s, eu: 5/s}
+  # Nobody can freeze a replica in Europe here, so a CRDT does better without one.
   atlantic-cut:
-    was: Europe is cut off, with its customers.
+    was: Europe is cut off at night, and nobody is paged.
+    clients: {asia: 8/s, eu: 3/s}
   west-fire:
     was: The west burns down in its busiest hour, disks and all.
     clients: {west: 9/s, east: 5/s, eu: 3/s}
   east-blackout:
     was: The east loses power. Its disks survive.
-  eu-overheats:
-    was: Europe's machines overheat, and answer too slowly.
+  asia-overheats:
+    was: Asia's machines overheat, and answer too slowly.
+    clients: {asia: 6/s, east: 5/s}
+  # The first two scenarios invite a leader in Asia, which is too far from Europe to commit within the deadline.
+  busy-day:
+    was: Nothing breaks, so nobody is paged. Europe is buying.
+    clients: {west: 3/s, east: 6/s, eu: 8/s}
 
 plan: {place: on, knobs: [shares]}
 
 strategies:
-  raft: {leader: east, election-timeout: 3s}
-  primary-backup: {primary: east}
-  crdt: {gossip: 1500ms}
+  raft: {leader: east, election-timeout: 1500ms}
+  primary-backup: {primary: east, replication: semi-sync, acks: 2}
+  crdt: {gossip: 750ms}
   escrow: {shares: "asia:25 west:25 east:25 eu:25"}
 
 workload: {kind: tickets, seats: 180, reserve: 50%, list: 50%}
-deadline: 400ms
+deadline: 300ms
 duration: 20s
 seed: BOX
 
 faults:
   - {at: 4s, for: 15s, cut: asia west | east eu, page: 1s, if: coasts-split}
   - {at: 4s, for: 15s, cut: asia | west east eu, page: never, if: pacific-cut}
-  - {at: 4s, for: 15s, cut: eu | asia west east, page: 1s, if: atlantic-cut}
-  - {at: 4s, for: 15s, crash: west, disk: wipe, page: 1s, if: west-fire}
+  - {at: 5s, for: 14s, cut: eu | asia west east, page: never, if: atlantic-cut}
+  - {at: 4s, for: 15s, crash: west, disk: wipe, page: 100ms, if: west-fire}  # a later page leaves no time to fail over
   - {at: 4s, for: 15s, crash: east, page: 1s, if: east-blackout}
-  - {at: 4s, for: 15s, slow: eu, factor: 300, page: 1s, if: eu-overheats}
+  - {at: 4s, for: 15s, slow: asia, factor: 300, page: 1s, if: asia-overheats}
 pages:
   - {at: 1s, say: "A ship is dragging its anchor towards Asia's cable. Until 0:04, you can still move things across.", if: pacific-cut}
 
@@ -66,7 +73,7 @@ score:
   model: eventual
   uptime: 82%
   correctness: 78%
-  prices: {oversold: 2, lost-seat: 20}
+  prices: {oversold: 4, lost-seat: 20}
   stars: [680, 750]
 
 show:
@@ -90,75 +97,82 @@ plays:
     strategy: raft
     knobs: {place: "asia:1 west:1 east:2 eu:1", leader: east}
     expect: [outcome is lost, correctness is 100%]
+  - name: led from Asia
+    strategy: raft
+    knobs: {place: "asia:2 west:1 east:1 eu:1", leader: asia}
+    cause: busy-day
+    expect: [outcome is lost]
   - name: a shop in every region
     strategy: crdt
     knobs: {place: "asia:1 west:1 east:2 eu:1"}
-    expect: [outcome is lost, counts.lost-seat >= 5]
+    expect: [outcome is lost, counts.lost-seat >= 2]
   - name: equal shares
     strategy: escrow
     knobs: {place: "asia:1 east:3 eu:1"}
     expect: [outcome is lost]
   - name: no runbook
     strategy: crdt
-    knobs: {place: "asia:1 east:3 eu:1"}
-    expect: [outcome is won, stars < 3]
+    knobs: {place: "asia:1 east:4"}
+    expect: [outcome is lost]
   - name: reference
     strategy: crdt
-    knobs: {place: "asia:1 east:3 eu:1"}
+    knobs: {place: "asia:1 east:4"}
     moves:
-      - page 1 + 3s freeze n2 if coasts-split
-      - page 1 + 3s freeze n5 if coasts-split or atlantic-cut
-      - page 1 + 3s freeze n1 if pacific-cut
-      - page 1 + 3s route eu n2 if eu-overheats
+      - page 1 + 1s freeze n2 if coasts-split
+      - page 1 + 1s freeze n3 if coasts-split
+      - page 1 + 1s freeze n4 if coasts-split
+      - page 1 + 1s freeze n1 if pacific-cut
+      - page 1 + 1s route asia n2 if asia-overheats
     expect: [stars is 3]
   - name: sell and apologise
     strategy: crdt
-    knobs: {place: "asia:1 east:3 eu:1"}
+    knobs: {place: "asia:1 east:4"}
     moves:
-      - page 1 + 3s freeze n2 if coasts-split
-      - page 1 + 3s freeze n5 if coasts-split or atlantic-cut
-      - page 1 + 9s freeze n1 if pacific-cut
-      - page 1 + 0s route eu n2 if eu-overheats
-    expect: [stars is 3, counts.oversold >= 15]
+      - page 1 + 1s freeze n2 if coasts-split
+      - page 1 + 1s freeze n3 if coasts-split
+      - page 1 + 1s freeze n4 if coasts-split
+      - page 1 + 3s freeze n1 if pacific-cut
+      - page 1 + 14s thaw n1 if pacific-cut
+      - page 1 + 0s route asia n2 if asia-overheats
+    expect: [stars is 3, counts.oversold >= 10]
   - name: best escrow
     strategy: escrow
-    knobs: {place: "asia:1 eu:4", shares: "asia:55 west:15 east:15 eu:15"}
+    knobs: {place: "asia:1 east:3 eu:1", shares: "asia:70 west:10 east:10 eu:10"}
     moves:
       - page 1 + 0s rebalance n1 n2 90 if pacific-cut
-      - page 1 + 0s route east n1 if eu-overheats
-      - page 1 + 0s route eu n1 if eu-overheats
+      - page 1 + 0s route asia n2 if asia-overheats
     expect: [stars is 3, correctness is 100%]
   - name: best raft
     strategy: raft
-    knobs: {place: "asia:1 west:2 east:1 eu:1", leader: asia}
+    knobs: {place: "asia:2 west:2 east:1", leader: west}
     moves:
-      - page 1 + 0s reads n4 stale if coasts-split
-      - page 1 + 0s reads n5 stale if coasts-split or atlantic-cut
-      - page 1 + 0s transfer n4 if pacific-cut
-      - page 1 + 0s reads n1 stale if pacific-cut
-      - page 1 + 0s route eu n4 if eu-overheats
+      - page 1 + 0s reads n5 stale if coasts-split or west-fire
+      - page 1 + 0s reads n1 stale if pacific-cut or west-fire
+      - page 1 + 0s reads n2 stale if pacific-cut
+      - page 1 + 0s route asia n3 if asia-overheats
+      - page 1 + 2500ms transfer n5 if west-fire
     expect: [stars is 3, correctness is 100%]
   - name: best primary-backup
     strategy: primary-backup
-    knobs: {place: "asia:1 west:2 east:1 eu:1", primary: asia}
+    knobs: {place: "asia:1 west:2 east:1 eu:1", primary: west}
     moves:
-      - page 1 + 0s reads n4 stale if coasts-split
-      - page 1 + 0s reads n5 stale if coasts-split or atlantic-cut
-      - page 1 + 0s promote n4 if pacific-cut
+      - page 1 + 0s reads n4 stale if coasts-split or west-fire
+      - page 1 + 0s reads n5 stale if coasts-split
       - page 1 + 0s reads n1 stale if pacific-cut
-      - page 1 + 0s route eu n1 if eu-overheats
+      - page 1 + 0s promote n4 if west-fire
+      - page 1 + 0s route asia n2 if asia-overheats
     expect: [stars is 3]
 lesson: {choice: on, without: plan}
 
 hints:
-  - "Look at your worst row: would a move fix it, or only another design? A region that is cut off needs a machine, and what burns in the west is gone."
-  - "Only the Pacific cut gives warning. So start the leader, or most of the seats, in Asia, and move it away when the pager rings."
-  - "Pick escrow with 1-0-3-1, and give Asia 70%. In pacific-cut, `rebalance n1 n2 90` at the page. In eu-overheats, `route eu n2`."
+  - "Look at your worst row: would a move fix it, or only another design? Where nobody is paged, only the design counts."
+  - "Asia is too far from Europe to lead. Lead from the west and rehearse its fire, or do without a leader and keep the seats out of the west."
+  - "Pick escrow with 1-0-3-1, and give Asia 70%. At the page, `rebalance n1 n2 90` in pacific-cut, and `route asia n2` in asia-overheats."
 
 debrief:
   aha: >
-    No design is right for every failure. A failure that gives no warning has to be paid for in advance, with machines
-    and seats in the right place. For the others, a rehearsed move is cheaper.
+    No design is right for every failure. Distance, and a failure that pages nobody, have to be paid for in advance,
+    with machines and seats in the right place. For the rest, a rehearsed move is cheaper.
   nouns:
     people: {reserve: a passenger, list: a dreamer}
     others: {reserve: another passenger}

@@ -1,12 +1,11 @@
 """The last level of the main line, Launch Day: three stars take both a design and a runbook."""
 
-from dataclasses import replace
+import textwrap
 
 import pytest
 
 import capgame
 from capgame.game.config import configure_run
-from capgame.game.headless import RunChoices
 from capgame.game.settings import knob_settings
 from capgame.levels.campaign import levels_in_campaign, main_line
 from capgame.levels.catalogue import find_level, load_all_levels
@@ -36,9 +35,10 @@ def all_designs(level):
 def test_the_main_line_ends_with_a_drill_that_fits_a_narrow_screen():
     level = main_line(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN))[-1]
     assert (level.id, level.drill) == (FINALE, True)
-    assert (len(level.cluster.regions), len(level.causes), len(level.offers)) == (4, 6, 4)
+    assert (len(level.cluster.regions), len(level.causes), len(level.offers)) == (4, 7, 4)
     assert max(len(cause.name) for cause in level.causes) <= 14
-    assert len(level.story) <= 2 * 78
+    assert max(len(cause.was) for cause in level.causes) <= 58
+    assert len(textwrap.wrap(level.story, 78)) <= 2
 
 
 @pytest.mark.slow
@@ -58,13 +58,28 @@ def test_the_shares_decide_the_partition_that_gives_no_warning(shares, wins):
     assert capgame.run(FINALE, strategy="escrow", knobs=knobs, cause="coasts-split").won == wins
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("offer", "knobs", "cause"),
+    [
+        ("raft", {"place": "2-1-1-1", "leader": "asia"}, "busy-day"),
+        ("raft", {"place": "1-2-1-1", "leader": "asia"}, "busy-day"),
+        ("primary-backup", {"place": "2-1-1-1", "primary": "asia"}, "busy-day"),
+        ("primary-backup", {"place": "1-2-1-1", "primary": "asia"}, "busy-day"),
+        ("crdt", {"place": "1-1-2-1"}, "atlantic-cut"),
+        ("crdt", {"place": "1-0-3-1"}, "atlantic-cut"),
+    ],
+)
+def test_an_obvious_design_misses_three_stars_in_a_scenario_that_allows_no_moves(offer, knobs, cause):
+    assert capgame.run(FINALE, strategy=offer, knobs=knobs, cause=cause).stars < 3
+    with pytest.raises(capgame.BadInput, match="page"):
+        capgame.run(FINALE, strategy=offer, knobs=knobs, moves=[f"page 1 + 0s route eu n1 if {cause}"])
+
+
 @pytest.mark.soak
 @pytest.mark.parametrize("name", THREE_STAR_PLAYS)
 def test_a_three_star_play_does_not_depend_on_the_seed(name):
-    level = find_level(FINALE)
-    (play,) = (play for play in level.plays if play.name == name)
-    nights = [replace(play, seed=f"S{number}") for number in range(5)]
-    stars = [RunChoices.of_play(night).run(level, traced=False).result.stars for night in nights]
+    stars = [capgame.run(FINALE, play=name, seed=f"S{number}").stars for number in range(5)]
     assert min(stars) >= 2
     assert stars.count(3) >= 4
 
