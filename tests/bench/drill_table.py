@@ -2,7 +2,7 @@
 
 The game opens the drill with both its workers. Each design of the level's plays is then tested without moves, as Enter
 would do it. A single run is one scenario of that design through `capgame.run`; its figure is the mean of all scenarios,
-each the least of three. While the table fills, a key is pressed every 50 ms, and the longest wait for one is shown.
+each the least of three. While the table fills, a key is pressed four times a second, and the longest wait for one is shown.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ import time
 from pathlib import Path
 from statistics import mean, median
 
-READING_S, KEY_INTERVAL_S, POLL_S = 3, 0.05, 0.005
+READING_S, KEY_INTERVAL_S, POLL_S = 3, 0.25, 0.005
 
 
 def single_run_s(level, offer: str, knobs: dict[str, str]) -> float:

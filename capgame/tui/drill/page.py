@@ -65,11 +65,12 @@ class DrillPage(ChoicePage):
         `report` is None while the scenario is being played.
         """
         self.add_class("-tested")
+        is_changed = report != self._report or bool(lesson) != self.has_class("-solved")
         self.set_class(bool(lesson), "-solved")
         self._lesson.update(lesson)
         if report is not None:  # on a short screen, the reason needs the spare rows more
             self._night.styles.max_height = None if is_tall else least_overview_height(report)
-        if report != self._report:
+        if is_changed:
             self._report = report
             self._marked = []
             self._reason.update(self._draw_reason)

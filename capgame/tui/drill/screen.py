@@ -243,11 +243,7 @@ class DrillScreen(BriefingScreen):
         placement = self.design.draft.placement if self.design else ()
         cursor = self.design.cursor if self.design else DesignCursor("", has_focus=False, donor="", problem="")
         page.show_map(design_view(drill.level, placement, plan.chosen_config, preview.regions, preview.scene), cursor)
-        rows = tuple(map(self._row, drill.scenarios))
-        selected = drill.scenarios.index(drill.scenario)
-        has_focus = plan.knob_index == MAP_ROW
-        limits = scenario_limits(drill.night, drill.seed, self._product_index)
-        page.show_table(ScenarioTable(rows, limits, selected, has_focus, not self._is_current))
+        self._show_table()
         if drill.test is not None and drill.test.choices.offer == self._campaign.selected_offer:
             self._explain(drill.test.results.get(drill.scenario))
             page.show_result(self._scenario_report, self._lesson_text(), is_tall=self.is_tall)
@@ -259,6 +255,15 @@ class DrillScreen(BriefingScreen):
         page.set_class(self._nudge, "-nudged")
         if self._rival:
             self._show_rival(self._rival)
+
+    def _show_table(self) -> None:
+        assert isinstance(self._choice, DrillPage), "the page is this screen's own"
+        page, plan, drill = self._choice, self.plan, self.drill
+        rows = tuple(map(self._row, drill.scenarios))
+        selected = drill.scenarios.index(drill.scenario)
+        has_focus = plan.knob_index == MAP_ROW
+        limits = scenario_limits(drill.night, drill.seed, self._product_index)
+        page.show_table(ScenarioTable(rows, limits, selected, has_focus, not self._is_current))
 
     def _row(self, scenario: str) -> ScenarioRow:
         drill = self.drill
@@ -309,8 +314,9 @@ class DrillScreen(BriefingScreen):
         self.run_worker(self._finish_test(), group="test", exclusive=True, exit_on_error=False)
 
     async def _finish_test(self) -> None:
-        result = await self.drill.finish_test(self.jobs, self._show)
+        result = await self.drill.finish_test(self.jobs, self._show_table)  # the rest would hold up the workers
         if result is None:
+            self._show()
             return
         self._campaign.register_own_level()
         if self._campaign.progress.warning:
