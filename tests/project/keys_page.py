@@ -20,6 +20,7 @@ In fields and the editor, `ctrl+x`, `ctrl+c` and `ctrl+v` [cut, copy and paste](
 TITLES = {
     "HomeScreen": "Home",
     "BriefingScreen": "Choosing a strategy",
+    "DrillScreen": "A drill, where Enter tests the design, beside the keys above",
     "ShiftScreen": "During a shift",
     "LookBackScreen": "Looking back, and replays",
     "DebriefScreen": "The result",
