@@ -16,6 +16,8 @@ SOON_US = 2_000_000  # a probe, and a second to think
 def lost_too_soon(level, offer, seed):
     """Return whether a budget or contract is already lost when the quickest response to the first page could come."""
     setting = configure_run(level, offer=offer, seed=seed)
+    if level.drill and not page_times(setting.level):
+        return False  # a scenario without a page allows no moves, and tests only the design
     session = Session(setting, traced=False)
     run_headless(session.timeline, lambda: session.advance(page_times(setting.level)[0] + SOON_US))
     return not all(service.judge.meters.tally.holds for service in session.services)
