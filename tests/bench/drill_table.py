@@ -2,7 +2,7 @@
 
 The game opens the drill with both its workers. Each design of the level's plays is then tested without moves, as Enter
 would do it. A single run is one scenario of that design through `capgame.run`; its figure is the mean of all scenarios,
-each the least of three. While the table fills, a key is pressed four times a second, and the longest wait for one is shown.
+each the least of three. While the table fills, a key is pressed four times a second, and its longest wait is shown.
 """
 
 from __future__ import annotations
