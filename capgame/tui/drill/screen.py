@@ -286,7 +286,9 @@ class DrillScreen(BriefingScreen):
 
     @property
     def _scenario_report(self) -> DebriefView | None:
-        return self._analysis and scenario_report(self._analysis.run, self._analysis.report)
+        if self._analysis is None:
+            return None
+        return scenario_report(self._analysis.run, self._analysis.report)
 
     def _explain(self, result: RunResult | None) -> None:
         """Make `_analysis` that of a scenario's result, and have its account worked out."""
