@@ -261,7 +261,7 @@ async def test_twelve_scenarios_scroll_inside_the_table(tmp_path):
     causes = "".join(f"  case-{number}: {{was: Case {number}.}}\n" for number in range(12))
     faults = "".join(f"  - {{at: {number}s, crash: east, if: case-{number}}}\n" for number in range(1, 12))
     async with drilling(tmp_path, f"{CLUSTER}{DRILL}causes:\n{causes}faults:\n{faults}", analysed=False) as player:
-        assert tr("drill.more-rows", count=5) in player.text
+        assert tr("drill.more-rows", count=6) in player.text
         await player.press("up")
         assert row(player, "case-11").startswith(" ▸")
         await player.press("enter", "up")  # keys work while no result has come in
