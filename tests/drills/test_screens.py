@@ -166,3 +166,11 @@ async def test_a_received_drill_is_kept_once_among_the_players_levels(tmp_path):
 def test_a_drills_par_counts_the_moves_of_all_scenarios(text, par):
     moves = "5s route eu n1 if east-down or west-down, 6s route eu home if west-down"
     assert par_moves(level_of(f"{text}plays: [{{name: reference, moves: [{moves}]}}]\n")) == par
+
+
+@pytest.mark.slow
+def test_the_timeline_leaves_out_the_wrong_answers_that_a_level_makes_free():
+    knobs = ("place", "1-2-2"), ("r", "2"), ("w", "3")
+    result = RunChoices("quorum", knobs=knobs, cause="isle-cable").run(find_level("second-opinion")).result
+    assert result.counts["new-old-inversion"] > 0
+    assert sum(len(times.wrong) for times in result.outcomes.values()) == result.counts["stale-read"]
