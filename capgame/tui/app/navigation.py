@@ -57,6 +57,7 @@ if TYPE_CHECKING:
     from capgame.game.script import TimedMoves
     from capgame.records.achievements import Achievement
     from capgame.records.links import ShareLink
+    from capgame.tui.debrief.analysis import DebriefAnalysis
     from capgame.tui.shift.screen import ShiftScreen
     from capgame.views.playback.tutorial.steps import Tutorial
 
@@ -666,40 +667,10 @@ class Navigator:
 
     async def shift_over(self, message: ShiftOver, *, offers_servers: bool) -> None:
         """Record the shift's result, as far as it counts for the player, and open its debrief."""
-        from capgame.game.runs import ScoredRun
-        from capgame.tui.debrief.analysis import DebriefAnalysis
         from capgame.tui.debrief.screen import DebriefScreen
-        from capgame.views.debrief.view import WinScore
 
         campaign, result = self.campaign, message.result
-        self._progress.mark_seen(campaign.level, result.seed)
-        previous_best = campaign.results.best(campaign.key)
-        run = campaign.results.best_run(campaign.key) or previous_best  # an older save may have no run
-        earlier = campaign.results.tries(campaign.key)
-        scored = ScoredRun(campaign.level, result)
-        achievements: tuple[Achievement, ...] = ()
-        if not (message.watched or message.left or self._borrowed or scored.chosen_cause):
-            samples = None if message.played is None else message.played.race.samples
-            achievements = campaign.record_result(result, samples, went_back=message.went_back)
-            forget_kept_shift(self._progress, campaign.level, result.seed)
-            self._show_save_warning()
-        level = campaign.shift_level
-        last_try = self._attempts.result(level, result.seed)
-        if not (message.watched or self._borrowed):
-            finished = None if message.left else result
-            until_us = level.duration_us if result.stopped_us is None else result.stopped_us
-            self._record_attempt(scored.planned.config(), message.moves, until_us, finished)
-            self._test_drill()
-        went_back = message.went_back and not level.drill  # a drill hides nothing, so its stars are never hollow
-        abandoned = message.played.race.rival_run if message.played else None
-        analysis = DebriefAnalysis(
-            scored, best=WinScore(run.stars, run.score) if previous_best.won else None,
-            unlocked=campaign.unlocked, watched=message.watched, left=message.left, achievements=achievements,
-            went_back=went_back, earlier=earlier, last_try=last_try,
-            abandoned=abandoned.choices if abandoned else None,
-            designs=self._attempts.designs(level, result.seed), level_tag=campaign.level_tag,
-            opponent=campaign.opponent_on(result.seed),
-        )  # fmt: skip
+        analysis = self._record_shift(message)
         if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once
             jobs = self._scheduler.client(Priority.COVERED)
             self._app.run_worker(analysis.save_distinction(jobs, campaign.progress, campaign.key), exit_on_error=False)
@@ -707,12 +678,56 @@ class Navigator:
         if offers_servers:
             from capgame.tui.real.campaign import suggest_backend
 
-            backend = suggest_backend(ScoredRun(campaign.level, result))
+            backend = suggest_backend(analysis.run)
         onward = BACK_TO_TABLE if campaign.drill else find_way_on(campaign, owes_tutorial=self._owes_tutorial)
         hindsight = campaign.has_hindsight(result.seed)
         await self._switch_to(
             DebriefScreen(analysis, onward=onward, played=message.played, backend=backend, hindsight=hindsight)
         )
+
+    def _record_shift(self, message: ShiftOver) -> DebriefAnalysis:
+        """Record a shift, and return its analysis, which compares it with what was on record before."""
+        from capgame.game.runs import ScoredRun
+        from capgame.tui.debrief.analysis import DebriefAnalysis
+        from capgame.views.debrief.view import WinScore
+
+        campaign, result = self.campaign, message.result
+        level = campaign.shift_level
+        scored = ScoredRun(campaign.level, result)
+        previous_best = campaign.results.best(campaign.key)
+        best_run = campaign.results.best_run(campaign.key) or previous_best  # an older save may have no run
+        earlier = campaign.results.tries(campaign.key)
+        last_try = self._attempts.result(level, result.seed)
+
+        self._progress.mark_seen(campaign.level, result.seed)
+        achievements: tuple[Achievement, ...] = ()
+        is_own = not (message.watched or self._borrowed)
+        if is_own and not (message.left or scored.chosen_cause):
+            achievements = self._save_result(message)
+        if is_own:
+            finished = None if message.left else result
+            until_us = level.duration_us if result.stopped_us is None else result.stopped_us
+            self._record_attempt(scored.planned.config(), message.moves, until_us, finished)
+            self._test_drill()
+
+        went_back = message.went_back and not level.drill  # a drill hides nothing, so its stars are never hollow
+        abandoned = message.played.race.rival_run if message.played else None
+        return DebriefAnalysis(
+            scored, best=WinScore(best_run.stars, best_run.score) if previous_best.won else None,
+            unlocked=campaign.unlocked, watched=message.watched, left=message.left, achievements=achievements,
+            went_back=went_back, earlier=earlier, last_try=last_try,
+            abandoned=abandoned.choices if abandoned else None,
+            designs=self._attempts.designs(level, result.seed), level_tag=campaign.level_tag,
+            opponent=campaign.opponent_on(result.seed),
+        )  # fmt: skip
+
+    def _save_result(self, message: ShiftOver) -> tuple[Achievement, ...]:
+        """Save a finished shift's score, and return the achievements that it newly earned."""
+        samples = None if message.played is None else message.played.race.samples
+        achievements = self.campaign.record_result(message.result, samples, went_back=message.went_back)
+        forget_kept_shift(self._progress, self.campaign.level, message.result.seed)
+        self._show_save_warning()
+        return achievements
 
     def _test_drill(self) -> None:
         """Test a drill's design with its new runbook, so that both are saved even if the player quits at the result."""
