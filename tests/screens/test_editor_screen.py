@@ -12,6 +12,7 @@ from capgame.i18n import tr
 from capgame.levels.template import new_level_text
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.drills import NAMED_CAUSES, NAMED_DRILL
 from tests.support.level_editor import editor, writing
 from tests.support.quotes import quote
 from tests.support.searches import LEVEL, LIBRARY
@@ -52,6 +53,27 @@ async def test_play_from_the_editor_starts_at_the_fault_under_the_cursor_and_ret
         await player.until(lambda: isinstance(player.app.screen, EditorScreen))
         assert quote("editor.playing-to") not in player.text
         assert live.level.id not in {level.id for level in player.app._navigation._player_campaign.levels}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("text", [NAMED_CAUSES, NAMED_DRILL], ids=["causes", "drill"])
+async def test_the_preview_and_the_shift_have_the_cause_of_the_fault_under_the_cursor(tmp_path, text):
+    text = text.replace("three-regions", "night")
+    async with writing(tmp_path, text) as player:
+        await player.until(lambda: quote("editor.valid") in player.text)
+        screen = player.app.screen
+        for region in ("east", "west"):
+            line = next(number for number, own in enumerate(text.splitlines(), 1) if f"crash: {region}" in own)
+            editor(player).go_to(line)
+            await player.until(lambda: f"{region} down" in player.text)  # noqa: B023
+            editor(player).go_to(1)
+            screen.handle_click(("fault", "0"), 1)
+            assert editor(player).cursor_location[0] + 1 == line
+        await player.do("play")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        assert [fault.target for fault in player.shift.config.level.faults] == ["west"]
+        await player.until_it_is_over()
+        assert player.app.screen._played.race.rival_run is None
 
 
 @pytest.mark.slow

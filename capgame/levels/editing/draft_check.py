@@ -12,6 +12,7 @@ from capgame.levels.catalogue import check_id_matches_file
 from capgame.levels.level import Level
 from capgame.levels.parser import parse_level_with_tree
 from capgame.levels.yaml.tree import YamlMapping, YamlSequence
+from capgame.sim.nemesis.faults import Fault
 
 
 class DraftProblem(NamedTuple):
@@ -27,41 +28,42 @@ class DraftProblem(NamedTuple):
 class DraftCheck(NamedTuple):
     """The result of checking a draft. `level` is None if there are mistakes.
 
-    `instants` holds (first line, time in microseconds) pairs, each valid up to the next pair's line. The time is a
-    fault's start, or None for lines that are not a fault.
+    `faults` holds (first line, fault) pairs, each valid up to the next pair's line. The fault is None for lines that
+    are not a fault.
     """
 
     level: Level | None
     mistakes: tuple[DraftProblem, ...] = ()
-    instants: tuple[tuple[int, int | None], ...] = ()
+    faults: tuple[tuple[int, Fault | None], ...] = ()
     notes: tuple[DraftProblem, ...] = ()  # about a valid level: text that is misread, or has no effect
 
-    def instant(self, line: int) -> int | None:
-        """Return the start time of the fault written on this line, or None."""
-        return next((at for first_line, at in reversed(self.instants) if first_line <= line), None)
+    def fault_on(self, line: int) -> Fault | None:
+        """Return the fault written on this line, or None."""
+        return next((fault for first_line, fault in reversed(self.faults) if first_line <= line), None)
 
-    def line(self, fault: int) -> int:
-        """Return the first line of the fault with this index."""
-        return [first_line for first_line, at in self.instants if at is not None][fault]
+    def line(self, index: int, cause: str) -> int:
+        """Return the first line of a fault. Its index counts only those that occur under the cause."""
+        return [first_line for first_line, fault in self.faults if fault and fault.occurs_under(cause)][index]
 
 
 def check_draft(data: bytes, path: str) -> DraftCheck:
     """Check the bytes of a level file. `path` matters because the id must match the file name."""
     try:
         level, tree = parse_level_with_tree(data, path)
-        instants, notes = tuple(_instants_by_line(level, tree)), tuple(map(_to_draft_problem, level.warnings))
-        return DraftCheck(check_id_matches_file(Path(path).stem, level), instants=instants, notes=notes)
+        faults = tuple(_faults_by_line(level, tree))
+        notes = tuple(map(_to_draft_problem, level.warnings))
+        return DraftCheck(check_id_matches_file(Path(path).stem, level), faults=faults, notes=notes)
     except BadInput as error:
         return DraftCheck(None, tuple(map(_to_draft_problem, error.problems)))
 
 
-def _instants_by_line(level: Level, tree: YamlMapping) -> Iterator[tuple[int, int | None]]:
+def _faults_by_line(level: Level, tree: YamlMapping) -> Iterator[tuple[int, Fault | None]]:
     faults = (level.written or level).faults
     for key, mark in tree.key_marks.items():
         yield mark.line, None
         section = tree[key]
         if key == "faults" and isinstance(section, YamlSequence):
-            yield from ((node.mark.line, fault.at) for node, fault in zip(section, faults, strict=True))
+            yield from ((node.mark.line, fault) for node, fault in zip(section, faults, strict=True))
 
 
 def _to_draft_problem(problem: Problem) -> DraftProblem:

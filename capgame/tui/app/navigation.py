@@ -511,7 +511,9 @@ class Navigator:
         is_new_run = message.borrowed or message.is_other_run
         tentative = bool(message.takeover.key) and not is_new_run
         start = ResumePoint(past, moment, rewind, tentative, is_new_run=is_new_run)
-        race = message.played.race.branch(past, moment.at)
+        race = message.played.race
+        if message.level is None:  # the editor's run was never played to its end, so it is no rival
+            race = race.branch(past, moment.at)
         self._watching, self._borrowed = False, self._borrowed or message.borrowed
         self._select_resumed_run(message)
         level, offer = self.campaign.shift_level, past.config.offer.name
@@ -539,7 +541,7 @@ class Navigator:
         """Select the level, plan and scenario of a run that is about to be resumed."""
         past = message.played.past
         if message.level is not None:
-            self.campaign = single_level_campaign(message.level, self._progress)
+            self.campaign = single_level_campaign(message.level, self._progress, offer=past.config.offer.name)
         elif message.borrowed:
             self.campaign = self._campaign_for_recorded(past.config.level)
             self.campaign.is_visiting = self.home_screen is None

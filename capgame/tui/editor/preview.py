@@ -10,12 +10,14 @@ from collections.abc import Callable
 
 from capgame.analyses.reruns.jobs import JobRunner
 from capgame.analyses.reruns.keeper import KeeperRequest, keeper_job
-from capgame.game.config import configure_run
+from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import finish_run
 from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.levels.level import Level
+from capgame.levels.scenarios import force_cause
 from capgame.render.pages.editor import UnattendedRunView, unattended_run_view
+from capgame.sim.nemesis.faults import Fault
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory, replay_to
 from capgame.tui.lookback.played_run import PlayedRun
@@ -38,9 +40,11 @@ class LevelPreview:
     def __init__(self, on_change: Callable[[], None]) -> None:
         self._on_change = on_change
         self._run: RewindableRun | None = None
+        self._cause = ""  # the one to show, if the level has it
         self._played_us = 0  # how much of the run has been played
         self._outdated = asyncio.Event()
         self.offer_index = 0  # into the level's offers, modulo their number
+        self.level: Level | None = None  # with the cause that is shown
         self.cursor_us = 0
         self.cursor_view: ShiftView | None = None
         self.final_view: ShiftView | None = None
@@ -51,12 +55,18 @@ class LevelPreview:
         return level.offers[self.offer_index % len(level.offers)].name
 
     def set_level(self, level: Level) -> None:
-        """Preview this level. The existing views are kept if its hash, words and offer are unchanged."""
-        offer = self.offer(level)
-        current = self._run and (self._run.config.level.hash, self._run.config.level.words, self._run.config.offer.name)
-        if current != (level.hash, level.words, offer):
-            self._run = RewindableRun(configure_run(level, offer=offer), (), level.duration_us)
+        """Preview this level. The existing views are kept if its hash, words, cause and offer are unchanged."""
+        self.level = _with_cause(level, self._cause)
+        config = configure_run(self.level, offer=self.offer(level))
+        if self._run is None or _identity(self._run.config) != _identity(config):
+            self._run = RewindableRun(config, (), level.duration_us)
             self._outdated.set()
+
+    def include_fault(self, level: Level, fault: Fault) -> None:
+        """Switch to a cause under which one of the level's faults occurs, unless the one that is shown will do."""
+        if self.level is not None and not fault.occurs_under(self.level.cause):
+            self._cause = fault.causes[0]
+            self.set_level(level)
 
     def seek(self, at: int) -> None:
         if at != self.cursor_us:
@@ -113,3 +123,16 @@ async def prepare_shift_from(game: GameContext, level: Level, offer: str, at: in
     moment, rewind = run.moment(at), RewindHistory(run.config, AutoPause(game.options))
     await replay_to(rewind, moment, ())
     return ResumeRun(PlayedRun(run, rewind, Race(), 0, ()), Takeover(moment), borrowed=True, level=level)
+
+
+def _with_cause(level: Level, cause: str) -> Level:
+    """Return the level under a cause, or under its seed's if it has no such cause. A drill gets a single scenario."""
+    if cause not in (known.name for known in level.causes):
+        cause = level.cause
+    if cause == level.cause and not level.drill:
+        return level
+    return force_cause(level, cause)
+
+
+def _identity(config: RunConfig) -> tuple[object, ...]:
+    return config.level.hash, config.level.words, config.level.cause, config.offer.name

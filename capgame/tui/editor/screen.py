@@ -236,11 +236,11 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             )
         )
         if self._preview_panel.display:
-            preview, last_valid = self._preview, self._parser.last_valid.level
-            offer = preview.offer(last_valid) if last_valid else ""
+            preview = self._preview
+            offer = preview.offer(preview.level) if preview.level else ""
             previews = preview.cursor_view, preview.final_view, preview.outcome
             view = EditorPanelView(
-                last_valid, parsed.mistakes, self._cursor_us, offer, *previews, self._linter.view, parsed.notes
+                preview.level, parsed.mistakes, self._cursor_us, offer, *previews, self._linter.view, parsed.notes
             )
             size = int(self._preview_panel.styles.width.value), self._panel_rows
             if self._painted != (size, appearance, view):  # most keys do not affect the preview
@@ -272,10 +272,16 @@ class EditorScreen(GameScreen, inherit_bindings=False):
 
     def _follow_cursor(self) -> None:
         self._completion.update()
-        last_valid, at = self._parser.last_valid, self._completion.time_us
-        if at is None or last_valid.level is None or at >= last_valid.level.duration_us:
-            at = last_valid.instant(self._text.cursor_location[0] + 1)
-        self._seek(self._cursor_us if at is None else at)
+        level = self._parser.last_valid.level
+        fault = self._parser.last_valid.fault_on(self._text.cursor_location[0] + 1)
+        at = self._completion.time_us
+        if level is not None and at is not None and at < level.duration_us:
+            self._seek(at)
+        elif level is not None and fault is not None:
+            self._preview.include_fault(level, fault)
+            self._seek(fault.at)
+        else:
+            self.repaint()
 
     def _seek(self, at: int) -> None:
         self._cursor_us = at
@@ -331,8 +337,9 @@ class EditorScreen(GameScreen, inherit_bindings=False):
 
     def action_play(self) -> None:
         """Start a shift at the time under the cursor."""
-        level, at = self._parser.level, self._cursor_us
-        if level is None:
+        level = self._preview.level
+        at = self._cursor_us
+        if level is None or self._parser.level is None:
             self._defer_or_refuse(self.action_play)
             return
 
@@ -391,8 +398,8 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         if kind == "line":
             line, _, column = name.partition(":")
             self._text.go_to(int(line), int(column))
-        elif kind == "fault":
-            self._text.go_to(self._parser.last_valid.line(int(name)))
+        elif kind == "fault" and self._preview.level is not None:
+            self._text.go_to(self._parser.last_valid.line(int(name), self._preview.level.cause))
         elif kind == "word":
             self._completion.insert(name)
         elif kind == "second":
