@@ -175,3 +175,17 @@ async def test_the_results_link_is_the_run_that_its_share_page_shows(tmp_path):
         await player.until(lambda: player.app.clipboard)
         assert code
         assert code in player.app.clipboard
+
+
+@pytest.mark.slow
+async def test_the_meters_show_the_limits_of_the_night_that_is_kept(tmp_path):
+    def limits(player):
+        return next(line for line in player.text.splitlines() if "max" in line)
+
+    async with briefing(tmp_path, ANY_PORT, "SIJA9") as player:
+        expected = limits(player)
+    async with briefing(tmp_path, ANY_PORT, "WOTI7") as player:
+        assert limits(player) != expected
+        player.app.screen._show_night("SIJA9")
+        await player.look()
+        assert limits(player) == expected

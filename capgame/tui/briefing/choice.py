@@ -41,6 +41,7 @@ class ChoicePage(Group):
         super().__init__()
         self._story = Drawing(partial(_draw_story, story=story), id="story")
         self._limits = product.limits
+        self._meters = Drawing(partial(_draw_meters, limits=self._limits), id="meters")
         self._map, self._forecast = Drawing(lambda _: 0, id="map"), Drawing(lambda _: 0, id="forecast")
         self._mapped: tuple[object, ...] = ()  # what the map was last drawn from
         self._timeline: ForecastView | None = None
@@ -49,8 +50,7 @@ class ChoicePage(Group):
         self._rows = [StrategyRow(offer.name) for offer in product.cards]
 
     def compose(self) -> ComposeResult:
-        yield Drawing(partial(_draw_meters, limits=self._limits), id="meters")
-        yield from (self._story, self._map, self._forecast, self._heading, *self._rows, self._notes)
+        yield from (self._meters, self._story, self._map, self._forecast, self._heading, *self._rows, self._notes)
 
     def show_start(self, start: StartView, state: RenderState, view: ChooserView, brief: BriefingView) -> None:
         """Show the shift's map as it will start, and the timeline."""
@@ -85,6 +85,9 @@ class ChoicePage(Group):
         for row, offer in zip(self._rows, product.cards, strict=True):
             row.show(offer, product.cards, brief.knobs if offer.selected else offer.knobs, knob_index)
         self._notes.update(facts(_note_rows(view, product.limits)))
+        if product.limits != self._limits:  # another night has other crowds
+            self._limits = product.limits
+            self._meters.update(partial(_draw_meters, limits=self._limits))
 
 
 def _timeline(view: ChooserView, brief: BriefingView) -> ForecastView | None:
