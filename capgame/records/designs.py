@@ -38,6 +38,7 @@ class SavedDesign:
     runbook: Runbook
     stars: int
     score: int
+    points: int = 0  # of both meters; they order the losses whose score is capped
 
 
 def read_designs(entry: SaveEntry) -> list[SavedDesign]:
@@ -48,8 +49,8 @@ def read_designs(entry: SaveEntry) -> list[SavedDesign]:
 
 
 def best_design(designs: Sequence[SavedDesign]) -> SavedDesign | None:
-    """Return the design with the most stars and then the highest score; of equals, the latest."""
-    return max(reversed(designs), key=lambda design: (design.stars, design.score), default=None)
+    """Return the design with the most stars, then the highest score, then the most points; of equals, the latest."""
+    return max(reversed(designs), key=lambda design: (design.stars, design.score, design.points), default=None)
 
 
 def add_design(entry: SaveEntry, design: SavedDesign) -> None:
@@ -87,6 +88,7 @@ def _stored_design(design: SavedDesign) -> SaveEntry:
         "moves": moves,
         "stars": design.stars,
         "score": design.score,
+        "points": design.points,
     }
 
 
@@ -101,6 +103,7 @@ def _parse_design(stored: Any) -> SavedDesign | None:
             runbook,
             _count(stored["stars"]),
             _count(stored["score"]),
+            _count(stored.get("points", 0)),
         )
     except TypeError, KeyError, ValueError, AttributeError:  # the save file may hold anything
         return None

@@ -53,7 +53,8 @@ def design_of(run: ScoredRun, runbook: Runbook) -> SavedDesign:
     """Return what the save keeps of a finished run's design."""
     result = run.result
     knobs = tuple(sorted((name, value) for name, value in run.plan_knobs.items() if value))
-    return SavedDesign(result.offer, knobs, result.seed, runbook, result.stars, result.score)
+    points = result.uptime.points + result.truth.points
+    return SavedDesign(result.offer, knobs, result.seed, runbook, result.stars, result.score, points)
 
 
 def design_of_shift(run: ScoredRun) -> SavedDesign:

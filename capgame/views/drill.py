@@ -11,6 +11,7 @@ from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
 from capgame.game.runs import ScoredRun
 from capgame.game.scenarios import drill_result, severity
+from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import Wording, current_wording, join_sentences, punctuate, tr, tr_prose
 from capgame.levels.forecast import BEFORE_SHIFT
 from capgame.levels.layouts import night_before_placement
@@ -74,7 +75,7 @@ class RunbookEntry:
 @dataclass(frozen=True, slots=True)
 class ScoreChange:
     is_better: bool
-    points: int  # 0 between two losses with a capped score
+    points: int  # 0 if either score is capped, because the table doesn't show that score
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,7 +138,10 @@ def scenario_report(run: ScoredRun, report: DebriefView) -> DebriefView:
 def _score_change(earlier: RunResult, result: RunResult) -> ScoreChange | None:
     if severity(earlier) == severity(result):
         return None
-    return ScoreChange(severity(result) < severity(earlier), abs(result.score - earlier.score))
+    is_better = severity(result) < severity(earlier)
+    if MAX_LOSING_SCORE in (earlier.score, result.score):
+        return ScoreChange(is_better, 0)
+    return ScoreChange(is_better, abs(result.score - earlier.score))
 
 
 def _placeholder(name: str, description: str, test: DrillTest | None) -> str:

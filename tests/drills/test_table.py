@@ -1,6 +1,7 @@
 """A drill on the choice screen: its table, going on call for a row, the runbook, and what the save keeps."""
 
 from contextlib import asynccontextmanager
+from dataclasses import replace
 
 import pytest
 from textual import events
@@ -19,6 +20,7 @@ from capgame.records.share_code import encode_run
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.drill.screen import DrillScreen
 from capgame.tui.messages import OpenBriefing, SaveImported
+from capgame.views.drill import DrillTest, ScoreChange, scenario_row
 from capgame.views.playback.pasted_code import verify_pasted_code
 from tests.support.drills import CLUSTER, DRILL, NAMED_DRILL, SHORTHAND_DRILL, TWO_PRODUCTS, level_file, level_of
 from tests.support.players import playing
@@ -101,6 +103,16 @@ async def test_a_second_test_shows_each_rows_change_and_saves_the_worst_rows_sta
         await player.press("enter")  # nothing has changed, so this is no third attempt
     best = Progress(tmp_path).best("three-regions")
     assert (best.played, best.won, best.stars, best.score) == (2, 1, expected.stars, expected.score)
+
+
+def test_an_arrow_has_no_points_beside_a_capped_score():
+    level = level_of(TEXT)
+    won = RunChoices(cause="calm").run(level).result
+    tests = {
+        score: DrillTest(level, RunChoices(), (), {"calm": replace(won, score=score)}) for score in (300, 499, 800)
+    }
+    changes = [scenario_row("calm", "", tests[800], tests[before], (), "").change for before in (300, 499)]
+    assert changes == [ScoreChange(True, 500), ScoreChange(True, 0)]
 
 
 async def test_a_design_that_is_changed_back_counts_as_tested(tmp_path):

@@ -8,7 +8,7 @@ import pytest
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
-from capgame.records.designs import DESIGNS_KEY, KeptMove, SavedDesign, add_design, read_designs
+from capgame.records.designs import DESIGNS_KEY, KeptMove, SavedDesign, add_design, best_design, read_designs
 from capgame.records.progress import Progress
 from capgame.records.save_entries import RECENT_RUNS_MAX
 from capgame.records.save_merge import merge_saves
@@ -30,6 +30,11 @@ def entry_with(*designs):
 def test_the_best_design_outlasts_the_five_latest():
     designs = [design(number, score) for number, score in enumerate((100, 800, 300, 400, 510, 200, 700, 250))]
     assert read_designs(entry_with(*designs)) == [designs[1], *designs[3:]]
+
+
+def test_of_two_losses_with_the_capped_score_the_nearer_miss_is_the_best():
+    nearer, further = replace(design(1, 499), points=1400), replace(design(2, 499), points=1300)
+    assert best_design(read_designs(entry_with(nearer, further))) == nearer
 
 
 def test_a_worse_runbook_replaces_that_of_its_design_unless_that_is_the_best():

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from textual.app import ComposeResult
 from textual.binding import Binding
 
+from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText
@@ -16,6 +17,8 @@ from capgame.tui.widgets.text import stars
 from capgame.tui.widgets.text_list import TextList
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.saved_designs import SavedDesignRow
+
+SCORE_WIDTH = 4
 
 
 class DesignsScreen(WidgetScreen):
@@ -56,5 +59,6 @@ def _row_text(row: SavedDesignRow) -> StyledText:
     design = row.design
     best = tr("screens.best")
     mark = Span(pad(best if row.is_best else "", text_width(best)), "ok")
-    score = Span(f" {design.score:>4}  ", bold=True)
+    figure = tr("result.lost") if design.score == MAX_LOSING_SCORE else str(design.score)
+    score = Span(f" {pad(figure, SCORE_WIDTH, str.rjust)}  ", bold=True)
     return [mark, " ", stars(design.stars), score, COLUMN, Span(row.name, bold=True), Span(f"  {row.details}", "data")]
