@@ -396,6 +396,8 @@ class DebriefScreen(WidgetScreen):
             return False
         if action == "same_night" and not self._hides_cause:  # its key is then an alias of the retry
             return False
+        if action == "again" and not parameters and self._in_drill:  # it has only one night
+            return False
         if action == "messages" and not (self.shows_details and self.report.items):
             return False
         if action == "side_level":

@@ -66,6 +66,8 @@ class DrillScreen(BriefingScreen):
     ]
     REWORDED = {
         "start": tr_lazy("drill.help-test"),
+        "move_vertically": tr_lazy("drill.help-rows"),
+        "move_horizontally": tr_lazy("drill.help-regions"),
         "next_fault": tr_lazy("drill.help-next-scenario"),
         "watch": tr_lazy("drill.help-watch"),
         "share": tr_lazy("drill.help-share"),

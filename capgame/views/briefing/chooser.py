@@ -217,9 +217,11 @@ def _describe_attention(level: Level, verbs: Sequence[str]) -> str:
     if len(set(costs)) != 1 or not costs[0]:
         return ""
     count = level.moves.budget // costs[0]
-    if level.moves.refill_us >= level.duration_us:
-        return tr("chooser.attention-for-moves", count=count)
-    return tr("chooser.attention-at-a-time", count=count)
+    if level.moves.refill_us < level.duration_us:
+        return tr("chooser.attention-at-a-time", count=count)
+    if level.drill:
+        return tr("drill.moves-in-each", count=count)
+    return tr("chooser.attention-for-moves", count=count)
 
 
 def _has_no_known_win(level: Level, product: str, name: str) -> bool:
