@@ -114,11 +114,18 @@ plays:
     strategy: primary-backup
     cause: north-rush
     moves:
-      - page 2 + 6s route south n1
-      - page 2 + 21.5s route south home
-      - page 3 + 9s promote n3
-      - page 3 + 25.5s refund 145
-      - page 3 + 25.5s reconcile all replay
+      - page 1 + 0s promote n2 if south-rush or south-calm
+      - page 2 + 6s route south n1 if north-rush or north-calm
+      - page 2 + 6s route north n2 if south-rush or south-calm
+      - page 3 + 5s route south home if north-rush or north-calm
+      - page 3 + 5s promote n3 if north-rush
+      - page 3 + 6s promote n3 if south-rush or south-calm or north-calm
+      - page 3 + 15s freeze n1 if north-rush
+      - page 3 + 25.5s reconcile all replay if south-rush or south-calm or north-calm
+      - page 3 + 26s thaw n1 if north-rush
+      - page 3 + 27s refund 101 if north-rush
+      - page 3 + 27s refund 196 if south-rush
+      - page 3 + 27s refund 35 if north-calm
     expect: [stars is 3]
 lesson: {choice: on, without: [promote, route]}
 

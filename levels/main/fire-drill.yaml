@@ -65,7 +65,14 @@ plays:
   - {name: by the book, strategy: raft, knobs: {place: "town:2 mill:2 port:1"}, expect: [outcome is lost]}
   - {name: reference, strategy: raft, knobs: {place: "town:2 mill:1 port:2"}, expect: [stars is 3, correctness is 100%]}
   - {name: a copy in every shop, strategy: crdt, knobs: {place: "town:2 mill:1 port:2"}, expect: [outcome is lost]}
-  - {name: best crdt, strategy: crdt, knobs: {place: "town:1 port:4"}, expect: [outcome is won, stars < 3]}
+  - {name: two shops, strategy: crdt, knobs: {place: "town:1 port:4"}, expect: [outcome is won, stars < 3]}
+  - name: best crdt
+    strategy: crdt
+    knobs: {place: "town:1 port:4"}
+    moves:
+      - page 1 + 0s route town n2 if town-fire or double-trouble
+      - page 1 + 0s route port n1 if mill-cable or slow-port
+    expect: [stars is 3]
   - name: best known
     strategy: raft
     knobs: {place: "town:2 mill:1 port:2"}

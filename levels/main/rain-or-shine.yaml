@@ -130,13 +130,14 @@ plays:
     strategy: crdt
     cause: early-north
     moves:
-      - page 1 + 8s repair n3 if south-first
-      - 28s repair n1 if north-first or north-rush or south-rush or early-north or early-south
+      - page 1 + 8s repair n3 if north-first or south-first
+      - 28s repair n1 if north-rush or south-rush or early-north or early-south
       - page 1 + 46s repair n1 if south-rush
       - 55s repair n1 if north-first or south-first or north-rush or early-north or early-south
+      - page 2 + 500ms refund 108 if north-first
       - page 2 + 500ms refund 80 if south-first
       - page 2 + 500ms refund 104 if south-rush
-      - 57s refund 28 if north-first or north-rush or early-north
+      - 57s refund 28 if north-rush or early-north
       - 57s refund 54 if early-south
     expect: [stars is 3]
   - name: fallback crdt TAJI9

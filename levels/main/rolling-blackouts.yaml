@@ -67,9 +67,12 @@ plays:
   - {name: a far-off leader, strategy: raft, knobs: {place: "bay:2 glen:1 cape:2", leader: bay}, expect: [outcome is lost]}
   - name: best raft
     strategy: raft
-    knobs: {place: "bay:1 mesa:2 glen:2", leader: mesa}
-    knobs-by-cause: {cape-adrift: {place: "mesa:2 glen:2 cape:1", leader: glen}}
-    moves: [10s transfer n4 if bay-adrift, 10s transfer n2 if cape-adrift]
+    knobs: {leader: mesa, place: "bay:1 mesa:2 glen:2 cape:0"}
+    knobs-by-cause: {cape-adrift: {leader: glen, place: "bay:0 mesa:2 glen:2 cape:1"}}
+    moves:
+      - 10s transfer n4 if bay-adrift
+      - 10s transfer n2 if cape-adrift
+      - 18s transfer n1 if cape-adrift
     expect: [stars is 3, correctness is 100%]
   - name: no transfer
     strategy: raft
@@ -90,9 +93,10 @@ plays:
   - name: best known
     strategy: primary-backup
     knobs: {place: "bay:1 mesa:3 glen:1 cape:0"}
-    knobs-by-cause: {cape-adrift: {place: "bay:0 mesa:1 glen:3 cape:1", primary: cape}}
+    knobs-by-cause: {cape-adrift: {place: "bay:0 mesa:2 glen:2 cape:1", primary: cape}}
     moves:
-      - page 1 + 0s promote n2
+      - 23.1s promote n2 if bay-adrift
+      - 23.1s promote n3 if cape-adrift
     expect: [stars is 3]
 lesson: {choice: on, without: plan, foresight: The faults are in the forecast.}
 

@@ -66,6 +66,13 @@ plays:
   - {name: idle crdt, strategy: crdt, expect: [outcome is lost, uptime is 100%]}
   - {name: best raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
   - {name: best escrow, strategy: escrow, expect: [outcome is lost, correctness is 100%]}
+  - name: best known
+    strategy: crdt
+    moves:
+      - page 1 + 18s freeze n1
+      - page 1 + 28s thaw n1
+      - page 1 + 28.5s refund 81
+    expect: [stars is 2]
 lesson: {choice: on, without: [refund]}
 
 hints:
