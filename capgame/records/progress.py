@@ -204,10 +204,13 @@ class Progress:
         """Return the level's best and latest designs, oldest first. An editable level has them under `for_text`."""
         return read_designs(self._levels.get(level, {}))
 
-    def latest_design(self, level: str) -> SavedDesign | None:
-        """Return the level's latest design. That of an editable level may be for an earlier text."""
-        entry = self._levels.get(level, {})
-        designs = [design for results in (entry, *text_entries(entry).values()) for design in read_designs(results)]
+    def latest_design(self, level: Level) -> SavedDesign | None:
+        """Return the level's latest design. An edited level that has none yet gets that of an earlier text."""
+        key = level_key(level)
+        designs = self.for_text(level).designs(key)
+        if not designs and not level.shipped:
+            texts = text_entries(self._levels.get(key, {}))
+            designs = [design for results in texts.values() for design in read_designs(results)]
         return designs[-1] if designs else None
 
     def tries(self, level: str) -> tuple[RecentRun, ...]:

@@ -8,12 +8,14 @@ import pytest
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
 from capgame.records.designs import DESIGNS_KEY, KeptMove, SavedDesign, add_design, best_design, read_designs
 from capgame.records.progress import Progress
 from capgame.records.save_entries import RECENT_RUNS_MAX
 from capgame.records.save_merge import merge_saves
 from tests.support.drills import NAMED_CAUSES, level_of
 from tests.support.players import playing
+from tests.support.results import make_result
 
 
 def design(number, score, *moves):
@@ -42,6 +44,31 @@ def test_a_worse_runbook_replaces_that_of_its_design_unless_that_is_the_best():
     best, other = design(1, 900, move), design(2, 600, move)
     later = [replace(best, runbook=(), score=550), replace(other, runbook=(), score=520)]
     assert read_designs(entry_with(best, other, *later)) == [best, *later]
+
+
+def record(progress, level, saved):
+    result = make_result(level={"id": level.id, "hash": level.hash, "title": ""})
+    progress.record(result, key=level.id, is_editable=not level.shipped, design=saved)
+
+
+def test_a_shipped_level_does_not_start_from_the_design_of_a_copy(tmp_path):
+    shipped = find_level("fire-drill")
+    copy = load_text(shipped.source.replace("duration: 20s", "duration: 21s"), "fire-drill.yaml")
+    progress = Progress(tmp_path)
+    record(progress, copy, design(1, 600))
+    assert progress.latest_design(shipped) is None
+    record(progress, shipped, design(2, 700))
+    assert [progress.latest_design(level) for level in (copy, shipped)] == [design(1, 600), design(2, 700)]
+
+
+def test_an_import_does_not_put_an_older_texts_design_first(tmp_path):
+    old, current, unplayed = (level_of(NAMED_CAUSES.replace("12s", duration)) for duration in ("9s", "10s", "11s"))
+    ours, theirs = Progress(tmp_path / "ours"), Progress(tmp_path / "theirs")
+    record(ours, old, design(1, 600))
+    assert ours.latest_design(unplayed) == design(1, 600)
+    record(theirs, current, design(2, 700))
+    ours.take_in(json.loads((tmp_path / "theirs" / "progress.json").read_text(encoding="utf-8")))
+    assert ours.latest_design(current) == design(2, 700)
 
 
 def test_a_merge_keeps_the_best_of_both_saves_and_changes_nothing_the_second_time():

@@ -62,7 +62,7 @@ class DrillState:
 
     @property
     def _latest_design(self) -> SavedDesign | None:
-        return self._progress.permanent.latest_design(level_key(self.level))
+        return self._progress.permanent.latest_design(self.level)
 
     def load_runbook(self) -> None:
         """Start from the runbook of the latest saved design, even if the level has been edited since."""
