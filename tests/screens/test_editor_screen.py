@@ -62,8 +62,16 @@ async def test_the_preview_and_the_shift_have_the_cause_of_the_fault_under_the_c
     async with writing(tmp_path, text) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
         screen = player.app.screen
+
+        def line_with(words):
+            return next(number for number, own in enumerate(text.splitlines(), 1) if words in own)
+
+        editor(player).go_to(line_with("crash: west"))
+        await player.until(lambda: "west down" in player.text)
+        editor(player).go_to(line_with("calm:"))
+        await player.until(lambda: "west down" not in player.text and "east down" not in player.text)
         for region in ("east", "west"):
-            line = next(number for number, own in enumerate(text.splitlines(), 1) if f"crash: {region}" in own)
+            line = line_with(f"crash: {region}")
             editor(player).go_to(line)
             await player.until(lambda: f"{region} down" in player.text)  # noqa: B023
             editor(player).go_to(1)

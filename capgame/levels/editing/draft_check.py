@@ -36,10 +36,18 @@ class DraftCheck(NamedTuple):
     mistakes: tuple[DraftProblem, ...] = ()
     faults: tuple[tuple[int, Fault | None], ...] = ()
     notes: tuple[DraftProblem, ...] = ()  # about a valid level: text that is misread, or has no effect
+    causes: tuple[tuple[int, str], ...] = ()  # the first line of each, and its name
 
     def fault_on(self, line: int) -> Fault | None:
         """Return the fault written on this line, or None."""
         return next((fault for first_line, fault in reversed(self.faults) if first_line <= line), None)
+
+    def causes_on(self, line: int) -> tuple[str, ...]:
+        """Return the causes that begin on this line, or else those to which its fault is limited."""
+        fault = self.fault_on(line)
+        if fault is not None:
+            return fault.causes
+        return tuple(name for first_line, name in self.causes if first_line == line)
 
     def line(self, index: int, cause: str) -> int:
         """Return the first line of a fault. Its index counts only those that occur under the cause."""
@@ -52,9 +60,17 @@ def check_draft(data: bytes, path: str) -> DraftCheck:
         level, tree = parse_level_with_tree(data, path)
         faults = tuple(_faults_by_line(level, tree))
         notes = tuple(map(_to_draft_problem, level.warnings))
-        return DraftCheck(check_id_matches_file(Path(path).stem, level), faults=faults, notes=notes)
+        level = check_id_matches_file(Path(path).stem, level)
+        return DraftCheck(level, faults=faults, notes=notes, causes=_causes_by_line(tree))
     except BadInput as error:
         return DraftCheck(None, tuple(map(_to_draft_problem, error.problems)))
+
+
+def _causes_by_line(tree: YamlMapping) -> tuple[tuple[int, str], ...]:
+    section = tree.get("causes")
+    if not isinstance(section, YamlMapping):
+        return ()
+    return tuple((mark.line, name) for name, mark in section.key_marks.items())
 
 
 def _faults_by_line(level: Level, tree: YamlMapping) -> Iterator[tuple[int, Fault | None]]:

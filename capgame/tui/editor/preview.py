@@ -6,7 +6,7 @@ The game's keeper plays it in chunks, so that neither a new edit nor a shift wai
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from capgame.analyses.reruns.jobs import JobRunner
 from capgame.analyses.reruns.keeper import KeeperRequest, keeper_job
@@ -17,7 +17,6 @@ from capgame.game.results.schema import RunResult
 from capgame.levels.level import Level
 from capgame.levels.scenarios import force_cause
 from capgame.render.pages.editor import UnattendedRunView, unattended_run_view
-from capgame.sim.nemesis.faults import Fault
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory, replay_to
 from capgame.tui.lookback.played_run import PlayedRun
@@ -62,10 +61,10 @@ class LevelPreview:
             self._run = RewindableRun(config, (), level.duration_us)
             self._outdated.set()
 
-    def include_fault(self, level: Level, fault: Fault) -> None:
-        """Switch to a cause under which one of the level's faults occurs, unless the one that is shown will do."""
-        if self.level is not None and not fault.occurs_under(self.level.cause):
-            self._cause = fault.causes[0]
+    def show_one_of(self, level: Level, causes: Sequence[str]) -> None:
+        """Switch to the first of these causes, unless there is none or one of them is shown."""
+        if causes and self.level is not None and self.level.cause not in causes:
+            self._cause = causes[0]
             self.set_level(level)
 
     def seek(self, at: int) -> None:

@@ -272,16 +272,17 @@ class EditorScreen(GameScreen, inherit_bindings=False):
 
     def _follow_cursor(self) -> None:
         self._completion.update()
-        level = self._parser.last_valid.level
-        fault = self._parser.last_valid.fault_on(self._text.cursor_location[0] + 1)
-        at = self._completion.time_us
-        if level is not None and at is not None and at < level.duration_us:
-            self._seek(at)
-        elif level is not None and fault is not None:
-            self._preview.include_fault(level, fault)
-            self._seek(fault.at)
-        else:
+        draft = self._parser.last_valid
+        if draft.level is None:
             self.repaint()
+            return
+        line = self._text.cursor_location[0] + 1
+        self._preview.show_one_of(draft.level, draft.causes_on(line))
+        at = self._completion.time_us
+        if at is None or at >= draft.level.duration_us:
+            fault = draft.fault_on(line)
+            at = self._cursor_us if fault is None else fault.at
+        self._seek(at)
 
     def _seek(self, at: int) -> None:
         self._cursor_us = at
