@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from capgame.levels.expectations import ClaimFailed, Expectation
 from capgame.levels.level import Level
+from capgame.levels.scenarios import nights_by_scenario
 from capgame.levels.sections.plays import Play, moves_for_cause
+from capgame.levels.timed_moves import moves_on_night
 
 REFERENCE_PLAY = "reference"  # the play that proves that a level can be won
 
@@ -18,8 +20,9 @@ def par_moves(level: Level) -> int | None:
     if play is None:
         return None
     moves = play.written or play.moves
-    counts = [len(moves_for_cause(moves, cause.name)) for cause in level.causes]
-    return sum(counts) if level.drill else max(counts, default=len(moves))
+    if level.drill:
+        return sum(len(moves_on_night(night, moves)) for night in nights_by_scenario(level).values())
+    return max((len(moves_for_cause(moves, cause.name)) for cause in level.causes), default=len(moves))
 
 
 _BEST_LOSING_RESULT = {"outcome": "lost", "stars": 0, "score": 499}

@@ -162,6 +162,11 @@ async def test_a_received_drill_is_kept_once_among_the_players_levels(tmp_path):
         assert [own.hash for own in list_own_levels(Progress(tmp_path))] == [level.hash]
 
 
+def test_a_drills_par_leaves_out_a_scenario_without_a_page():
+    level = level_of(f"{NAMED_DRILL}plays: [{{name: reference, moves: [page 1 + 2s route eu n1]}}]\n")
+    assert par_moves(level) == 2
+
+
 @pytest.mark.parametrize(("text", "par"), [(NAMED_DRILL, 3), (NAMED_CAUSES, 2)])
 def test_a_drills_par_counts_the_moves_of_all_scenarios(text, par):
     moves = "5s route eu n1 if east-down or west-down, 6s route eu home if west-down"
