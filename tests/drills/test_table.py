@@ -13,6 +13,7 @@ from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import RunChoices
 from capgame.game.runs import PlannedRun, ScoredRun
 from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
 from capgame.levels.scenarios import force_cause
 from capgame.records.progress import Progress
 from capgame.records.save_file import SaveFile
@@ -20,6 +21,7 @@ from capgame.records.share_code import encode_run
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.drill.screen import DrillScreen
 from capgame.tui.messages import OpenBriefing, SaveImported
+from capgame.tui.progress.campaign import Campaign
 from capgame.views.drill import DrillTest, ScoreChange, scenario_row
 from capgame.views.playback.pasted_code import verify_pasted_code
 from tests.support.drills import CLUSTER, DRILL, NAMED_DRILL, SHORTHAND_DRILL, TWO_PRODUCTS, level_file, level_of
@@ -336,3 +338,13 @@ async def test_the_table_has_the_meters_of_the_product_whose_tab_is_open(tmp_pat
             assert f"max {int(product.uptime.budget)}" in player.text
             assert str(product.uptime.spent) in row(player, "east").split()
             await player.press("tab")
+
+
+def test_a_drill_returns_to_its_own_seed_after_the_player_has_gone_on_to_another_level(tmp_path):
+    level = level_of(TEXT)
+    campaign = Campaign(level, Progress(tmp_path), seed="OAK")
+    assert campaign.drill.seed == "OAK"
+    campaign.level = find_level("first-cut")
+    campaign.leave_drills()
+    campaign.level = level
+    assert campaign.drill.seed == level.seed

@@ -625,7 +625,7 @@ class Navigator:
         from capgame.tui.debrief.screen import DebriefScreen
         from capgame.tui.home.ending_screen import EndingScreen
 
-        self.campaign.leave_drill()
+        self.campaign.leave_drills()
         is_finished = isinstance(self._app.screen, DebriefScreen | EndingScreen)
         if is_finished and self.home_screen is None and self.campaign is self._player_campaign:
             self.campaign.select_where_left_off(self.campaign.current_list)

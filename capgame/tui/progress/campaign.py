@@ -132,10 +132,10 @@ class Campaign:
         for drill in self._drills.values():
             drill.load_runbook()
 
-    def leave_drill(self) -> None:
-        """Return the selected drill to its own seed, if another was requested."""
-        if self.drill:
-            self._nights.request(self.level, "")
+    def leave_drills(self) -> None:
+        """Return each drill to its own seed, if another was requested."""
+        for drill in self._drills.values():
+            self._nights.request(drill.level, "")
 
     @property
     def shift_level(self) -> Level:
