@@ -289,8 +289,7 @@ class Judge:
         """List a charge under its operation, and log it if it is the first of its kind for that client group."""
         self._charges_by_operation.setdefault(op.id, []).append(len(self.charges))
         self.charges.append(charge)
-        if charge.price or self._is_forbidden(charge.anomaly):  # the timeline leaves out what the meter does
-            self._note_wronged(op)
+        self._note_wronged(op, charge)
         self._note_missed_version(charge.anomaly)
         if self.log.is_first(f"{op.group} {charge.anomaly.kind}"):
             self.log.emit(AnomalyCharged(self.timeline.now, charge.anomaly))
@@ -308,14 +307,16 @@ class Judge:
 
     def _charge_on_top(self, anomaly: Anomaly) -> None:
         """Charge an anomaly's full price, whatever else its operation costs (rule 5)."""
-        price = self._price(anomaly)
+        charge = Charge(anomaly, self._price(anomaly))
         op = self._parent_operation(anomaly.operations[0])
-        self.charges.append(Charge(anomaly, price))
-        self.meters.spend(op, price)
-        self._note_wronged(op)
+        self.charges.append(charge)
+        self.meters.spend(op, charge.price)
+        self._note_wronged(op, charge)
 
-    def _note_wronged(self, op: Operation) -> None:
+    def _note_wronged(self, op: Operation, charge: Charge) -> None:
         """File a charged operation on the timeline. A refund wrongs the customer who bought the ticket."""
+        if not (charge.price or self._is_forbidden(charge.anomaly)):  # the timeline leaves out what the meter does
+            return
         if op.id in self.ticket_refunds:
             op = self._parent_operation(self.ticket_refunds[op.id])
         self.meters.outcomes.note_wrong(op)
