@@ -162,6 +162,15 @@ plays:
       - page 1 + 0s promote n4 if west-fire
       - page 1 + 0s route asia n2 if asia-overheats
     expect: [stars is 3]
+  - name: best known  # unlike `best raft`, it loses on most other seeds
+    strategy: raft
+    knobs: {place: "asia:1 west:2 east:2", leader: west}
+    moves:
+      - page 1 + 0s reads n4 stale if coasts-split or west-fire
+      - page 1 + 0s reads n5 stale if coasts-split
+      - page 1 + 0s route asia n2 if coasts-split or asia-overheats
+      - page 1 + 0s reads n1 stale if pacific-cut
+    expect: [stars is 3]
 lesson: {choice: on, without: plan}
 
 hints:
