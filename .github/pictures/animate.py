@@ -22,12 +22,14 @@ from capgame.analyses.what_if import WhatIf
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.runs import PlannedRun
 from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME
 from capgame.render.report.svg import canvas_to_svg
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
+from capgame.tui.drill.screen import DrillScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.preferences.options import PlayerOptions
 
@@ -36,9 +38,11 @@ sys.path.insert(0, str(FOLDER.parents[1]))
 
 from tests.support.players import Player, playing  # noqa: E402
 
+README = FOLDER.parents[1] / "README.md"
 SIZE = (100, 26)
+DRILL_SIZE = (112, 34)
 FRAME_S = 0.25
-FILMED_UNTIL_US = 36_000_000  # the end of the last fault in Moving Day
+FILMED_UNTIL_US = 9_000_000  # of the drill's shift, whose fault begins at 3 s
 OPTIONS = PlayerOptions(ink=RenderMode.FULL, kernel="stepped", prepares_rewind=False, prepares_result=False)
 COLOURS = DARK_THEME["foreground"], DARK_THEME["background"]
 BACKGROUND = re.compile(r'<rect [^>]* fill="#\w+"/>')  # of a run of cells; must be drawn under the glyphs
@@ -56,17 +60,10 @@ class Film:
         await self.player.press(*keys)
         self.hold(seconds)
 
-    async def hold_outlook(self, seconds: float) -> None:
-        outlooks = self.player.shift.move_input.outlooks
-        while not all(row.cells for row in outlooks.view().rows):
-            await asyncio.sleep(0.05)
-            await self.player.frames(1)
-        await self.player.frames(6)  # for the headline's tag to slide in
-        self.hold(seconds)
-
-    async def hold_result(self, seconds: float) -> None:
-        await self.player.until_it_is_over()
-        await self.player.until_analysed()
+    async def hold_table(self, seconds: float) -> None:
+        app = self.player.app
+        await self.player.until(lambda: isinstance(app.screen, DrillScreen) and app.screen.result is not None)
+        await self.player.until(lambda: all(worker.is_finished for worker in app.workers))
         await self.player.look()
         self.hold(seconds)
 
@@ -79,26 +76,29 @@ class Film:
 
 
 async def draw_play(saves: Path) -> list[str]:
-    """Film a level with placement: the design, the faults that break it, and the result."""
-    level = find_level("moving-day")
+    """Film the README's drill: a design fails a scenario, is watched failing, is changed, and passes."""
+    (text,) = re.findall(r"```yaml\n(.*?)```", README.read_text(encoding="utf-8"), re.DOTALL)
+    level = load_text(text, "any-region.yaml")
     async with playing(
-        saves, size=SIZE, level=level, options=OPTIONS, skip_home=True, chosen=False, projected=True
+        saves, size=DRILL_SIZE, level=level, options=OPTIONS, skip_home=True, chosen=False, projected=True
     ) as player:
         film = Film(player)
         await film.press("2", seconds=2)  # raft
-        await film.press("f", seconds=3)  # the first cut leaves the east without a replica
-        await film.press("right", "right", seconds=0.5)
-        for _ in range(2):
-            await film.press("+", seconds=1.25)
-        await film.press("c", seconds=2)  # the leader starts there
         await film.press("enter")
+        await film.hold_table(5)
+        await film.press("o")
         while player.shift.live.session.now < FILMED_UNTIL_US:
-            if player.shift.live.paused:
+            if not player.shift.live.running:
                 await player.frames(45)  # a page flashes, and ignores keys at first
-                await film.hold_outlook(2)
                 await film.press("space")
-            await film.run(10, until_us=FILMED_UNTIL_US)
-        await film.hold_result(6)
+            await film.run(5, until_us=FILMED_UNTIL_US)
+        await player.until_it_is_over()
+        await film.press("escape")
+        await film.hold_table(1)
+        for key in "right", "+", "+", "right", "+":
+            await film.press(key, seconds=0.75)
+        await film.press("enter")
+        await film.hold_table(6)
     return film.frames
 
 
