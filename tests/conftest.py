@@ -1,6 +1,4 @@
-"""Set-up for all tests: English messages, fixed seeds, async tests, a shared bytecode cache and less garbage
-collection.
-"""
+"""Set-up for all tests: English messages, fixed seeds, async tests, caches of their own and less garbage collection."""
 
 import asyncio
 import gc
@@ -25,7 +23,7 @@ from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 from capgame.strategies.registry import STRATEGIES
 from tests.support import run_guard
 from tests.support.sampling import SHORT_SOAKS
-from tests.support.selection import SOAK_DRAW, mark_unsampled_cases_slow, soaks_left_out
+from tests.support.selection import SOAK_DRAW, SoakDraw, mark_unsampled_cases_slow, soaks_left_out
 
 os.environ["CAPGAME_LANG"] = "en"  # whatever the machine's locale is
 os.environ["TERM"] = "xterm"  # on a terminal with 256 colours, the game would round the theme's
@@ -33,7 +31,10 @@ os.environ.pop("COLORTERM", None)
 if sys.platform == "win32":  # where TERM has no effect
     os.environ["TEXTUAL_COLOR_SYSTEM"] = "standard"
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
-os.environ.setdefault("PYTHONPYCACHEPREFIX", str(Path(__file__).parents[1] / ".pytest_cache" / "bytecode"))
+CACHE = Path(__file__).parents[1] / ".pytest_cache"
+os.environ.setdefault("PYTHONPYCACHEPREFIX", str(CACHE / "bytecode"))
+for variable in ("XDG_CACHE_HOME", "WIN_PD_OVERRIDE_LOCAL_APPDATA"):  # where platformdirs looks for the user's cache
+    os.environ[variable] = str(CACHE / "user")
 gc.set_threshold(300_000, 20, 100)  # collecting the tests allocates millions of objects and few cycles
 settings.register_profile(
     "capgame",
@@ -148,6 +149,11 @@ def _pytester_keeps_imports(request: pytest.FixtureRequest, monkeypatch: pytest.
     monkeypatch.setattr(SysModulesSnapshot, "restore", unload_temporary_modules)
 
 
+def pytest_configure(config: pytest.Config) -> None:
+    if SOAK_DRAW:
+        config.pluginmanager.register(SoakDraw(SOAK_DRAW))
+
+
 @pytest.hookimpl(tryfirst=True)
 def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
     """Run each `async def` test in its own event loop."""
@@ -164,7 +170,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     mark_unsampled_cases_slow(items)
     yield  # applies `-m`
     if SHORT_SOAKS:
-        dropped = set(soaks_left_out(items, SOAK_DRAW))
+        dropped = set(soaks_left_out(items))
         config.hook.pytest_deselected(items=[item for item in items if item in dropped])
         items[:] = [item for item in items if item not in dropped]
 

@@ -11,7 +11,7 @@ import pytest
 
 SAMPLE_ONE_IN = 5  # a prime, so that the sample of a cross product varies on each of its shorter axes
 SOAK_DRAW = os.environ.get("SOAK_DRAW", "")
-SOAK_DRAW_ONE_IN = 12  # that takes a few minutes
+SOAK_DRAW_S = 100  # each worker starts no further soak of a draw once its earlier ones have taken this long
 
 
 def mark_unsampled_cases_slow(items: Iterable[pytest.Item]) -> None:
@@ -24,18 +24,34 @@ def mark_unsampled_cases_slow(items: Iterable[pytest.Item]) -> None:
                 case.add_marker("slow")
 
 
-def soaks_left_out(items: Sequence[pytest.Item], draw: str = "") -> list[pytest.Item]:
-    """Return the soak cases that a short run omits: all but the first of each test.
-
-    With a `draw`, which seeds the choice, only one in `SOAK_DRAW_ONE_IN` tests keeps even that.
-    """
+def soaks_left_out(items: Sequence[pytest.Item]) -> list[pytest.Item]:
+    """Return the soak cases that a short run omits: all but the first of each test."""
     soaks = [item for item in items if item.get_closest_marker("soak")]
-    by_test = _cases_by_test(soaks)
-    tests = sorted(by_test)
-    if draw and tests:
-        tests = Random(draw).sample(tests, max(1, len(tests) // SOAK_DRAW_ONE_IN))
-    kept = {by_test[test][0] for test in tests}
+    kept = {cases[0] for cases in _cases_by_test(soaks).values()}
     return [item for item in soaks if item not in kept]
+
+
+class SoakDraw:
+    """A plugin that runs the tests in an order that `seed` decides, and skips the rest when the time is used up.
+
+    Some soaks take a hundred times as long as others, so a fixed number of them has no predictable cost.
+    """
+
+    def __init__(self, seed: str, budget_s: float = SOAK_DRAW_S) -> None:
+        self._seed = seed
+        self._left_s = budget_s
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_collection_modifyitems(self, items: list[pytest.Item]) -> None:
+        Random(self._seed).shuffle(items)
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_setup(self) -> None:
+        if self._left_s <= 0:
+            pytest.skip("the draw's time is used up")
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        self._left_s -= report.duration
 
 
 def _cases_by_test(items: Iterable[pytest.Item]) -> dict[str, list[pytest.Item]]:
