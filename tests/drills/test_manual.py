@@ -1,4 +1,4 @@
-"""The examples of docs/drills.md work, and print what the page shows."""
+"""The examples of docs/drills.md work on the drill that docs/levels.md builds."""
 
 import re
 import shlex
@@ -13,8 +13,12 @@ from capgame.levels.scenarios import scenario_names
 from capgame.render.report.failed_test import explain_run
 from tests.support.command import capgame
 
-PAGE = (Path(__file__).parents[2] / "docs" / "drills.md").read_text(encoding="utf-8")
-LEVEL, PLAYS, CAUSES = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
+DOCS = Path(__file__).parents[2] / "docs"
+PAGE, TUTORIAL = ((DOCS / name).read_text(encoding="utf-8") for name in ("drills.md", "levels.md"))
+YAML_BLOCK = re.compile(r"```yaml\n(.*?)```", re.DOTALL)
+CLUSTER, FAILURES, PLAYS = YAML_BLOCK.findall(TUTORIAL)[:3]
+LEVEL = CLUSTER + FAILURES
+(CAUSES,) = YAML_BLOCK.findall(PAGE)
 
 pytestmark = pytest.mark.slow
 
@@ -22,12 +26,13 @@ pytestmark = pytest.mark.slow
 @pytest.fixture(autouse=True)
 def folder_with_the_level(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    Path("any-region.yaml").write_text(LEVEL, encoding="utf-8")
+    Path("my-cluster.yaml").write_text(LEVEL, encoding="utf-8")
 
 
-def test_the_quoted_output_is_how_the_run_begins():
-    ((command, output),) = re.findall(r"```console\n\$ capgame (.*?)\n(.*?)\.\.\.\n```", PAGE, re.DOTALL)
-    assert capgame(*shlex.split(command)).stdout.startswith(output)
+def test_one_scenario_has_the_score_of_its_row_in_the_tutorial():
+    (command,) = re.findall(r"^    capgame (.*)$", PAGE, re.MULTILINE)
+    (score,) = re.findall(r"^east .* (\d+)$", TUTORIAL, re.MULTILINE)
+    assert capgame(*shlex.split(command), "--expect", f"score is {score}").returncode == 0
 
 
 def test_the_python_example_holds():

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import re
 import shlex
+import subprocess
+import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -16,6 +19,7 @@ from capgame.levels.expectations import Expectation
 from capgame.levels.loader import load_text
 from capgame.levels.playtest import load_playtest
 from capgame.sim.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
+from tests.support.command import capgame
 
 DOCS = Path(__file__).parents[2] / "docs"
 TUTORIAL, REFERENCE = ((DOCS / name).read_text(encoding="utf-8") for name in ("levels.md", "level-reference.md"))
@@ -48,19 +52,58 @@ def first_cells(title: str) -> list[str]:
     return [text.strip('"') for cell in cells for text in re.findall(r"`([^`]+)`", cell)]
 
 
+def tutorial_steps() -> Iterator[tuple[list[str], str]]:
+    """Write the tutorial's files in order, and yield each command with the output that is shown for it, or "..."."""
+    for language, block in re.findall(r"```(yaml|sh|console)\n(.*?)```", TUTORIAL, re.DOTALL):
+        if language == "yaml":
+            if new_level := re.search(r"^id: (.*)$", block, re.MULTILINE):
+                path = Path(f"{new_level[1]}.yaml")
+            with path.open("a", encoding="utf-8") as file:
+                file.write(block)
+        elif language == "console":
+            yield console_example(block)
+        else:
+            for command in block.splitlines():
+                yield shlex.split(command), "...\n"
+
+
+def console_example(block: str) -> tuple[list[str], str]:
+    command, _, output = block.removeprefix("$ ").partition("\n")
+    return shlex.split(command), output
+
+
+def matches(shown: str, output: str) -> bool:
+    """Return whether the output is as shown, where a line "..." stands for any lines."""
+    pattern = ".*".join(map(re.escape, shown.split("...\n")))
+    return re.fullmatch(pattern, output, re.DOTALL) is not None
+
+
 @pytest.mark.slow
 def test_the_tutorial_works_step_by_step(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
-    blocks = re.findall(r"```(yaml|sh)\n(.*?)```", TUTORIAL, re.DOTALL)
-    assert len(blocks) >= 5
-    assert len(blocks[0][1].splitlines()) <= 15
-    for language, block in blocks:
-        if language == "yaml":
-            with Path("night-watch.yaml").open("a", encoding="utf-8") as file:
-                file.write(block)
+    for (program, *words), shown in tutorial_steps():
+        if program == "pytest":
+            command = [sys.executable, "-m", "pytest", *words]
+            done = subprocess.run(command, capture_output=True, text=True, check=False)
+        elif words[0] == "sweep":  # its 198 runs are left to the soak test below
             continue
-        for command in block.splitlines():
-            assert run(shlex.split(command)[1:]) == 0, command
+        else:
+            done = capgame(*words)
+        assert done.returncode == 0, f"{words}: {done.stdout}{done.stderr}"
+        assert matches(shown, done.stdout), done.stdout
+    assert sorted(path.name for path in tmp_path.glob("*.yaml")) == ["my-cluster.yaml", "night-watch.yaml"]
+
+
+@pytest.mark.soak
+def test_the_sweep_prints_what_both_pages_show(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    command, ending = next(step for step in tutorial_steps() if step[0][1] == "sweep")
+    (block,) = re.findall(r"```console\n(.*?)```", (DOCS / "sweep.md").read_text(encoding="utf-8"), re.DOTALL)
+    same_command, table = console_example(block)
+    assert same_command == command
+    output = capgame(*command[1:], "--jobs", "1").stdout
+    assert matches(ending, output), output
+    assert matches(table, output), output
 
 
 @pytest.mark.parametrize(
