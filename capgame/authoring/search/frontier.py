@@ -36,7 +36,7 @@ from capgame.game.results.schema import RunResult
 from capgame.game.runs import ScoredRun
 from capgame.game.sweep import sweep_seeds
 from capgame.levels.editing.found_plays import found_play_names
-from capgame.levels.editing.found_targets import STARS, edited_target_names
+from capgame.levels.editing.found_targets import STARS
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -339,19 +339,14 @@ class _Proposer:
         return replace(kept, other_promises=promises)
 
     def _with_authors_stars(self, proposal: _Proposal) -> _Proposal:
-        """Put the author's stars in place of the fitted ones.
-
-        Stars that were never marked may be an earlier release's, so those stay only if they add no lint finding.
-        """
+        """Put the author's stars in place of the fitted ones."""
         fitted = proposal.targets
         stars = self._level.score.stars
         if STARS not in self._owners.author or isinstance(fitted, SearchObstacle) or fitted.stars == stars:
             return proposal
         targets = replace(fitted, stars=stars)
         plays = _found_plays(self._level, self._runner, self._tuner, targets, self._on_frontier)
-        kept = self._linted(replace(proposal, targets=targets, plays=plays, other_stars=fitted.stars), writes=True)
-        is_edited = STARS in edited_target_names(self._level)
-        return kept if is_edited or len(kept.unmet) <= len(proposal.unmet) else proposal
+        return self._linted(replace(proposal, targets=targets, plays=plays, other_stars=fitted.stars), writes=True)
 
     def _confirm(self, plays: Iterable[RunChoices]) -> None:
         """Run plays on every seed, without their needless moves."""

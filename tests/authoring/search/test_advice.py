@@ -363,11 +363,11 @@ def test_the_lint_names_the_lesson_that_suits_a_level_without_moves():
     assert capgame("lint", str(FILE)).returncode == 0
 
 
-def test_unmarked_stars_that_the_reference_misses_are_replaced_as_in_earlier_releases():
+def test_unmarked_stars_stay_even_if_the_reference_misses_them():
     text = FERRY.replace("80%", "50%, stars: [990, 1000]") + "moves: {allow: [route]}\n"
     output = unwrapped(search(text, "--write", runs=40).stdout)
-    assert ("winnable:" in output, "[990, 1000] (yours" in output) == (False, False)
-    assert load_file(FILE).score.stars[1] < 990
+    assert load_file(FILE).score.stars == (990, 1000)
+    assert "fit `stars:" in output
 
 
 def test_renaming_a_reference_that_loses_lets_the_search_write_its_own():
