@@ -26,7 +26,17 @@ if TYPE_CHECKING:
     from capgame.sim.handlers import on
     from capgame.sim.machine import DISK_SYNC_US
     from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
-    from capgame.strategies.knob import ANY_VALUE, Choice, Count, Duration, FailureMode, Risk, Switch, declare_knobs
+    from capgame.strategies.knob import (
+        ANY_VALUE,
+        Choice,
+        Count,
+        Duration,
+        FailureMode,
+        NodeName,
+        Risk,
+        Switch,
+        declare_knobs,
+    )
     from capgame.strategies.latency import BaselineLatency, nearest_replies_us
     from capgame.strategies.strategy import NodeStatus, Strategy
     from capgame.values.sequential import Counter, Register, SequentialSpec
@@ -40,7 +50,7 @@ else:
             "capgame.sim.handlers": "on",
             "capgame.sim.machine": "DISK_SYNC_US",
             "capgame.sim.requests": "Ok Read Refused Reply Unsure Write",
-            "capgame.strategies.knob": "ANY_VALUE Choice Count Duration FailureMode Risk Switch declare_knobs",
+            "capgame.strategies.knob": "ANY_VALUE Choice Count Duration FailureMode NodeName Risk Switch declare_knobs",
             "capgame.strategies.latency": "BaselineLatency nearest_replies_us",
             "capgame.strategies.strategy": "NodeStatus Strategy",
             "capgame.values.sequential": "Counter Register SequentialSpec",
@@ -61,6 +71,7 @@ __all__ = [
     "FailureMode",
     "Geography",
     "NoQuorum",
+    "NodeName",
     "NodeStatus",
     "Ok",
     "Read",
