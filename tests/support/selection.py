@@ -11,7 +11,7 @@ import pytest
 
 SAMPLE_ONE_IN = 5  # a prime, so that the sample of a cross product varies on each of its shorter axes
 SOAK_DRAW = os.environ.get("SOAK_DRAW", "")
-SOAK_DRAW_S = 100  # each worker starts no further soak of a draw once its earlier ones have taken this long
+SOAK_DRAW_S = float(os.environ.get("SOAK_DRAW_S", "100"))  # a worker starts no further soak after this long
 
 
 def mark_unsampled_cases_slow(items: Iterable[pytest.Item]) -> None:
