@@ -73,7 +73,7 @@ def test_game_methods_accept_none_for_optional_arguments() -> None:
         assert game.write("n1", "price", 12, group=None, product=None).ok
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_pack_is_collected_once_its_strategy_is_named(tmp_path: Path) -> None:
     pack = tmp_path / "nights"
     (pack / "act-1").mkdir(parents=True)

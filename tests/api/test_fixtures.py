@@ -41,6 +41,7 @@ def python(folder, *words):
     return subprocess.run([sys.executable, "-m", *words], cwd=folder, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.soak
 def test_a_failure_names_its_seed_and_a_replay_that_opens(tmp_path):
     (tmp_path / "test_it.py").write_text(TESTS)
     (tmp_path / "mine.py").write_text(STRATEGY)
@@ -56,6 +57,7 @@ def test_a_failure_names_its_seed_and_a_replay_that_opens(tmp_path):
     assert seeds[1] in verified.stdout
 
 
+@pytest.mark.soak
 def test_an_assertion_in_a_policy_leaves_a_replay_up_to_that_moment(tmp_path):
     (tmp_path / "test_it.py").write_text(
         "class Watcher:\n"
@@ -66,6 +68,7 @@ def test_an_assertion_in_a_policy_leaves_a_replay_up_to_that_moment(tmp_path):
     assert capgame.verify(tmp_path / "out" / "test_watched.capreplay").stopped_us == 2_000_000
 
 
+@pytest.mark.soak
 def test_a_failure_lists_the_messages_behind_its_first_wrong_answer(tmp_path):
     (tmp_path / "abd.py").write_text(BUGS["no-sync"].source)
     (tmp_path / "test_it.py").write_text(

@@ -51,14 +51,14 @@ def test_an_unknown_or_altered_play_is_refused(options):
         capgame.run(LEVEL, **options)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("option", "listed"), [("-n1", 1), ("-pno:terminal", 0)])
 def test_updated_claims_are_written_at_the_end_of_the_session(option, listed, tmp_path):
     assert run_pytest(tmp_path, "--capgame-update", option).count("reference: score is 1:") == listed
     assert f"score is {capgame.run(LEVEL, play='reference').score}]" in (tmp_path / "tiny.yaml").read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_failed_play_saves_its_replay(tmp_path):
     assert "capgame replay --look" in run_pytest(tmp_path, "--capgame-replays=failed")
     assert capgame.verify(tmp_path / "failed" / "reference.capreplay").offer == "crdt"

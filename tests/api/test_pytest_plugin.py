@@ -392,7 +392,7 @@ def test_testpaths_names_folders_and_a_plain_run_does_not(other_project: pytest.
     other_project.runpytest_inprocess(*PLUGIN).assert_outcomes(passed=1, failed=1)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.usefixtures("drills")
 @pytest.mark.parametrize(("arguments", "failed"), [((), 0), ((".", "drills"), 1)])
 def test_xdist_workers_collect_the_same_levels(other_project, monkeypatch, arguments, failed) -> None:

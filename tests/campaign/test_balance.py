@@ -59,7 +59,7 @@ def test_a_level_is_short_and_offers_three_protocols_and_a_response(name):
     assert low.strategy == reference.strategy == high.strategy
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("name", sample_cases(NAMES, 3))
 def test_every_play_ends_as_it_claims(name):
     assert [play.name for play in find_level(name).plays if outcome(name, play.name).failed] == []
@@ -86,7 +86,7 @@ def test_dial_set_too_low_or_too_high_misses_the_third_star(name):
     assert low < reference == 3 > high
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_at_least_three_protocols_are_best_on_some_level():
     best = {max(best_results(name).values(), key=lambda result: result.score).strategy for name in NAMES}
     assert len(best) >= 3

@@ -62,7 +62,7 @@ def test_the_line_is_short_and_has_a_design_and_then_a_drill_early():
     assert [level.id for level in line() if level.drill][:2] == ["fire-drill", "second-opinion"]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_two_levels_in_a_row_never_have_one_winning_offer():
     """Where the player sets a knob such as W, each of its values counts as an offer."""
 

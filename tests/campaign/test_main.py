@@ -89,7 +89,7 @@ def test_only_the_first_level_and_its_side_levels_start_unlocked():
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_twelve_levels_offer_every_strategy_and_end_with_one_per_product():
     levels = campaign()
     assert {offer.strategy for level in levels for offer in level.offers} == set(STRATEGIES)
@@ -115,7 +115,7 @@ def test_consistency_costs_time_without_a_fault():
     assert uptime.late > 0
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_consistency_and_availability_each_win_several_levels():
     wins = [winning_moves(level) for level in campaign() if not level.products]
     both = [won for won in wins if len(won) == 2 and won[CONSISTENCY].isdisjoint(won[AVAILABILITY])]

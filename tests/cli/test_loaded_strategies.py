@@ -33,7 +33,7 @@ def python(*words: str) -> str:
     return subprocess.run([sys.executable, *words], capture_output=True, text=True, check=True).stdout
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_loaded_strategy_is_the_first_offer_of_a_renamed_shipped_level(tmp_path: Path) -> None:
     path = tmp_path / "mine.py"
     path.write_text(SUBCLASS.format(name="Mine", id="mine", title="Mine"), encoding="utf-8")

@@ -77,7 +77,7 @@ def test_rank_refuses_a_replay_in_a_locked_folder(submissions, lock):
     assert (outcome.returncode, DENIED in outcome.stdout + outcome.stderr) == (1, True)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_rank_names_a_folder_that_it_cannot_list(submissions, monkeypatch):
     monkeypatch.chdir(submissions.parent)  # the message would shorten a long path
     unlisted = Path("class", "cy")

@@ -139,6 +139,7 @@ def test_frontier_reports_each_offer_left_alone(folder):
     ]
 
 
+@pytest.mark.soak
 def test_search_reports_ordinary_runs_and_the_targets_that_it_prints(monkeypatch):
     def night(play, seed):
         result = result_of(play["strategy"], tuple(play["moves"]), seed)

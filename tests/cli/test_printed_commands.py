@@ -185,6 +185,7 @@ def test_commands_of_reports_run_without_the_senders_folder(arguments, expected)
     assert ("capgame run" in film) == ("run" in expected)
 
 
+@pytest.mark.soak
 def test_fixed_commands_in_messages_run():
     """These look something up, or run a shipped level. Translations count too."""
     catalogues = "".join(path.read_text("utf-8") for path in sorted(CATALOGUES.rglob("*.po")))
@@ -287,6 +288,7 @@ def hint_in(text):
     return hint
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("mark", ["", MARK])
 def test_lints_hint_to_search_finds_a_winning_play(mark):
     hint = hint_in(capgame("lint", *authors_level(NEEDS_A_MOVE + mark), "--jobs", "1").stdout)
@@ -301,6 +303,7 @@ def test_lints_hint_to_break_a_puzzle_finds_a_script(proof):
     assert "cut" in paste_into_shell(f"{hint} --jobs 1", exit_code=1)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("mark", ["", MARK])
 def test_lints_hint_for_a_piped_level_reads_it_from_a_pipe(mark):
     Path("piped").write_text(NEEDS_A_MOVE + mark, "utf-8")
@@ -308,6 +311,7 @@ def test_lints_hint_for_a_piped_level_reads_it_from_a_pipe(mark):
     assert "route eu" in paste_into_shell(f"{hint} {SHORT_SEARCH} <piped")
 
 
+@pytest.mark.soak
 def test_next_steps_of_a_new_level_run():
     steps = capgame("new", "./-my levels/copy.yaml", "--like", *authors_level(NEEDS_A_MOVE + MARK)).stdout
     search, lint, play = re.findall(r"capgame (?:lint|frontier|play) .*", steps)

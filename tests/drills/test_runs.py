@@ -67,6 +67,7 @@ def test_a_row_equals_a_level_that_has_only_its_fault():
         assert (scenario.digest, scenario.score) == (plain.digest, plain.score)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("offer", ["raft", "majority"])
 def test_a_majority_survives_the_outages_that_leave_three_of_five_machines(offer):
     level = level_of(SHORTHAND_DRILL)

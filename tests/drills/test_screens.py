@@ -79,7 +79,7 @@ def test_an_interrupted_shift_is_kept_only_if_its_seed_chose_the_cause(tmp_path,
     assert find_kept_shift(progress, force_cause(level, "east-down")) is None
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_a_pasted_code_keeps_its_forced_cause_in_a_level_that_the_player_has(tmp_path):
     level = find_level("odd-one-out")
     theirs = ScoredRun.of(PlannedRun(level, RunChoices(cause="street")).play())
@@ -131,7 +131,7 @@ def test_an_attempt_under_a_forced_cause_is_not_the_last_try_at_the_seeds_night(
     assert attempts.result(level, result.seed) is None
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("text", "is_drill"), [(NAMED_DRILL, True), (NAMED_CAUSES, False)])
 async def test_the_what_if_limits_its_advice_to_the_scenario_of_a_drill(tmp_path, text, is_drill):
     async with playing(tmp_path, level=force_cause(level_of(text), "east-down"), skip_home=True) as player:
@@ -149,7 +149,7 @@ def test_a_result_names_the_forced_alternative_of_one_of_several_faults(cause):
     assert debrief_view(ScoredRun(level, run_level(level).result)).forced_cause == cause
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_a_received_drill_is_kept_once_among_the_players_levels(tmp_path):
     level = level_of(NAMED_DRILL)
     code = encode_run(ScoredRun.of(PlannedRun(level, RunChoices()).play()))

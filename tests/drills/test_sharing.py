@@ -66,6 +66,7 @@ def test_an_easy_cause_cannot_pass_for_a_score_without_its_line(name, tmp_path):
         capgame.verify(forged)
 
 
+@pytest.mark.soak
 def test_a_ranking_leaves_out_forced_causes(tmp_path):
     saved(tmp_path, "ada", level=NAMED_DRILL)
     saved(tmp_path, "bob", level=NAMED_DRILL, knobs={"place": "2-2-1"})
@@ -98,6 +99,7 @@ def test_a_report_lists_the_scenarios_and_shows_the_worst(tmp_path):
     assert ">west-down<" in page
 
 
+@pytest.mark.soak
 def test_drills_that_differ_outside_their_worst_scenario_are_not_called_identical(tmp_path):
     idle = saved(tmp_path, "idle", level=NAMED_DRILL)
     busy = saved(tmp_path, "busy", level=NAMED_DRILL, moves=RUNBOOK[1:])

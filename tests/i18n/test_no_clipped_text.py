@@ -122,7 +122,7 @@ def test_each_kind_of_clipping_is_detected() -> None:
     assert found == [1, 1, 1, 1, 1, 1, 1, 0]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @chinese_in_soak
 def test_home_screen_and_its_pages_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
@@ -201,7 +201,7 @@ async def debrief(player: Player) -> None:
         await look_at(player, *keys)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "name", [name if name == "two-rooms" else pytest.param(name, marks=SOAK) for name in level_names()]
 )
@@ -244,7 +244,7 @@ def test_daily_shifts_and_quit_dialog_are_not_clipped(tour: Tour, monkeypatch: p
     tour(way)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("nights", [2, pytest.param(7, marks=SOAK)])
 @chinese_in_soak
 def test_week_screens_are_not_clipped(tour: Tour, nights: int) -> None:
@@ -285,7 +285,7 @@ def test_maelstrom_screen_is_not_clipped(tour: Tour, tmp_path: Path) -> None:
     tour(way)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @chinese_in_soak
 def test_playground_and_its_forms_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
@@ -302,7 +302,7 @@ def test_playground_and_its_forms_are_not_clipped(tour: Tour) -> None:
     tour(way)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @chinese_in_soak
 def test_puzzle_screens_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:

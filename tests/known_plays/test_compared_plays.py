@@ -95,7 +95,7 @@ def test_an_offers_best_play_keeps_its_offer_where_the_reference_changes_with_th
     assert [best_known_play(level, "TAMA5", "", offer).offer for offer in offers] == offers
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_the_best_play_refunds_just_tonights_tickets_without_a_seat():
     level = find_level("rain-or-shine")
     repairs = ["28s repair n1", "55s repair n1"]
@@ -106,7 +106,7 @@ async def test_the_best_play_refunds_just_tonights_tickets_without_a_seat():
     assert third_star(analysis) == UNKNOWN.replace("999", "885")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_a_strategy_that_is_not_tonights_best_gets_the_exact_refund_too():
     analysis = await analyse(find_level("rain-or-shine"), "crdt", seed="NOBO8")
     row = analysis.trade_off.best_with("crdt")
@@ -133,7 +133,7 @@ plays: [{name: reference, strategy: two, knobs: {r: 1, w: 1}, expect: [stars is 
     assert "another strategy" not in third_star(analysis)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_a_losing_strategy_is_never_shown_with_less_than_it_scores_without_moves():
     level = find_level("keep-the-receipt")
     idle = run_level(level, strategy="async", seed="TONO7").result

@@ -102,7 +102,7 @@ def test_the_fallbacks_that_are_found_replace_the_old_ones_and_win_under_each_ca
         assert row_of(renewed, "majority", seeds[-1]).won
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_raft_is_not_shown_losing_a_night_of_aftershocks_that_it_wins_without_a_move():
     level = find_level("aftershocks")
     knobs = {"place": "port:3 city:2 hills:2", "leader": "port"}

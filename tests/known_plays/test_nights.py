@@ -82,7 +82,7 @@ def test_every_checked_night_is_dealt_before_any_repeats_even_across_games(tmp_p
     assert all(one != other for one, other in pairwise(dealt))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_level_with_hidden_causes_never_runs_out_of_checked_nights(tmp_path):
     level = find_level("stampede")
     picker = returning_player(tmp_path)

@@ -95,7 +95,7 @@ def found(level):
     return {(one.rule, one.tried) for one in report.findings if one.rule in ("causes", "blind", "quiet-end")}, report
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_lint_finds_a_script_that_wins_without_knowing_the_cause():
     findings, report = found(LEVEL)  # promoting n2 in a cut barely wins on the level's own seed, and not on others
     assert {rule for rule, _ in findings} == {"blind"}

@@ -78,6 +78,7 @@ def check_row(line, run, product, limits):
     assert run.result.won == (not spill and not harm_spill), "a lost row must show why"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", LEVELS)
 async def test_each_row_equals_a_headless_run(tmp_path, name):
     level = find_level(name)

@@ -122,7 +122,7 @@ def test_break_attacks_the_design_that_it_is_given(strategy, role):
     assert (config.level.cluster.chain[0] if strategy == "chain" else config.first_leader) == "n3"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_lint_finds_a_winning_placement_of_an_offer_that_is_said_to_lose(tmp_path):
     plays = [{"name": "best raft", "expect": ["outcome is lost"]}]
     level = open_level(
@@ -161,7 +161,7 @@ def test_the_search_keeps_a_move_in_its_region_and_drops_it_when_that_is_empty()
     assert moves["west:1 mid:0 east:2"] == []
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("name", soak_except(["three-machines", "five-machines", "seven-machines"], "three-machines"))
 def test_the_default_search_comes_close_to_trying_every_design(name):
     level = example_level(name)

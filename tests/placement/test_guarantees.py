@@ -37,6 +37,7 @@ def test_a_strategy_keeps_its_claim_under_random_placements_and_faults(strategy,
         assert run_case(case).violation is None, number
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("numbers", seeds(1, 20))
 @pytest.mark.parametrize("name", ["moving-day", "five-machines"])
 def test_headlines_previews_and_debriefs_are_true_under_random_placements(name, numbers):

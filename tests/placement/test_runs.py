@@ -180,7 +180,7 @@ def test_real_servers_refuse_placement():
     assert "plan.place" in refused.stderr
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_codes_verify_and_diff_and_sweep_name_the_placements():
     level = find_level("moving-day")
     texts = ["west:0 mid:0 east:3", "west:1 mid:0 east:2"]
@@ -221,7 +221,7 @@ def test_a_cut_between_the_leader_and_a_region_with_nothing_in_it_is_silent():
     assert run_level(level, knobs={"place": "asia:4 eu:1"}).session.pages
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("suffix", soak_except(["md", "html"], "html"))
 def test_a_report_names_the_best_placements_only_with_three_stars(tmp_path, suffix):
     def report(*options):

@@ -152,6 +152,7 @@ async def test_five_machines_in_one_region_fit_the_smallest_screen(tmp_path, lan
         assert not player.app.screen.body.show_vertical_scrollbar
 
 
+@pytest.mark.soak
 async def test_the_result_lists_this_nights_designs_and_hides_the_best_until_asked(tmp_path):
     attempts = (
         design("escrow", "mid:3", seed="A1"), design("crdt", "west:2 mid:1"), design("raft", "east:3"),
@@ -172,6 +173,7 @@ async def test_the_result_lists_this_nights_designs_and_hides_the_best_until_ask
         assert player.app.campaign.knobs(player.app.campaign.offer) == {"place": "west:2 mid:1 east:0"}
 
 
+@pytest.mark.soak
 async def test_a_kept_move_is_marked_when_its_node_has_changed_region(tmp_path):
     level = find_level("moving-day")
     moves = ((18_000_000, parse_immediate_move("freeze n2")),)

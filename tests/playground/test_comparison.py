@@ -131,7 +131,7 @@ def test_a_knob_at_its_default_in_another_spelling_is_no_change() -> None:
     assert make_setting(load_text(NEW), "raft", {"election-timeout": "1000ms", "leader": "n1"}).knobs == ()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("level_id", ["first-cut", "tomorrows-writes"])
 def test_a_shipped_level_can_be_switched_to_every_listed_strategy(level_id: str) -> None:
     text = find_level(level_id).source

@@ -47,7 +47,7 @@ def answer(experiment, node):
 @given(
     st.sampled_from(STRATEGIES), st.lists(st.tuples(st.sampled_from(ACTIONS), st.booleans()), min_size=1, max_size=8)
 )
-@pytest.mark.slow
+@pytest.mark.soak
 def test_steps_added_to_a_running_session_equal_a_headless_run_of_the_text(strategy, actions):
     experiment = Experiment(strategy=strategy, length="10s")
     for action, races in actions:

@@ -37,7 +37,7 @@ def test_copying_between_changes_of_page_crashes_nothing(tmp_path, seed):
     RandomGame("cards", seed, draw_copying).play(tmp_path, 90)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("start", "seed"), [pytest.param("planning", 0, marks=pytest.mark.soak), ("retry", 1)])
 def test_planned_moves_happen_on_time_among_drags_removals_and_rewinds(tmp_path, monkeypatch, start, seed):
     actions = {"take": MovePlan, "rewound": MovePlan, "move": MarkerDrag, "remove": Planner}

@@ -39,7 +39,7 @@ def test_generated_codes_open_or_are_refused_under_caps(form, seed, count):
 
 
 @needs_caps
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_chat_full_of_large_codes_is_read_under_caps():
     assert open_under_caps("chat", 0, 1) == {"opened": 1}
 

@@ -68,6 +68,7 @@ def address():
         yield cluster.stdout.readline().strip()
 
 
+@pytest.mark.soak
 def test_results_equal_local_ones_after_edits_and_without_a_shared_disk(address, tmp_path):
     folder = tmp_path / "code"
     (folder / "tactics").mkdir(parents=True)

@@ -65,6 +65,7 @@ async def test_details_show_offer_knobs_latencies_and_promises_at_any_size(tmp_p
     assert "~ 93 ms" in shown  # over the deadline
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("language", ["en", "zh_CN"])
 @pytest.mark.parametrize("campaign", [MAIN_CAMPAIGN, pytest.param("others", marks=pytest.mark.soak)])
 async def test_the_smallest_screen_shows_every_strategy_and_replica_without_scrolling(tmp_path, language, campaign):

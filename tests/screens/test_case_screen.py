@@ -43,6 +43,7 @@ async def test_loser_steps_through_the_case_and_returns_to_the_debrief(tmp_path:
         assert isinstance(player.app.screen, DebriefScreen)
 
 
+@pytest.mark.soak
 async def test_winner_switches_between_their_own_cost_and_the_other_choice(tmp_path: Path) -> None:
     async with playing(tmp_path, level=find_level("sold-out")) as player:
         await player.end_with(idle_result("sold-out", strategy="raft"))

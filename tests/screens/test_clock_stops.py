@@ -37,7 +37,7 @@ def test_a_skip_passes_a_cut_for_which_the_only_move_comes_too_late():
     assert skips("home-crowd", "escrow", 5, "4s rebalance n1 n3 212", seed="VABO7") == []
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_skip_stops_at_an_announced_heal_only_if_a_move_is_left_to_undo():
     knobs = {"place": "1-1-1"}
     assert 29.3 in skips("moving-day", "crdt", 20, "18s freeze n1", knobs=knobs)

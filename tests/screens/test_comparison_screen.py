@@ -39,6 +39,7 @@ async def filled(player: Player, before: object = None) -> CandidatesScreen:
     return player.app.screen
 
 
+@pytest.mark.soak
 async def test_clicks_explain_a_cell_and_switch_to_its_strategy(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await compare(player, FIVE_STEPS)
@@ -55,6 +56,7 @@ async def test_clicks_explain_a_cell_and_switch_to_its_strategy(tmp_path):
         assert dict(app.screen.config.offer.presets) == {"r": "1", "w": "1", "sloppy": "off"}
 
 
+@pytest.mark.soak
 async def test_many_requests_scroll_beside_the_names(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await compare(player, with_more_requests(5))
@@ -65,6 +67,7 @@ async def test_many_requests_scroll_beside_the_names(tmp_path):
         assert "raft · n3: write 1" in player.text
 
 
+@pytest.mark.soak
 async def test_pins_and_the_model_can_be_changed_from_the_table(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await compare(player, FIVE_STEPS, StrategySetting("unloaded"))
@@ -102,6 +105,7 @@ async def test_without_faults_consensus_is_slower_and_gossip_is_staler(tmp_path)
         assert tr("compare.stale-answers") in player.text
 
 
+@pytest.mark.soak
 async def test_only_faults_after_the_last_request_are_named_below_the_table(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await compare(player, add_fault(FIVE_STEPS, {"at": "80s", "crash": "n2"}))

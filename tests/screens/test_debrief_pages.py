@@ -68,6 +68,7 @@ def test_a_long_offer_and_title_wrap_instead_of_being_cut():
     assert all(name in text for name in (view.offer, view.title, "SATIN"))
 
 
+@pytest.mark.soak
 async def test_a_locked_offer_has_no_row_until_a_win_unlocks_it(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await player.end_with(idle_result())
@@ -134,6 +135,7 @@ def test_best_and_new_best_go_by_stars_before_points():
     assert quote("verdict.stars-first") not in shown(3, 922, WinScore(3, 934))
 
 
+@pytest.mark.soak
 def test_the_details_have_the_latest_hint_on_top_and_scroll_to_the_longest_lesson():
     hints = ("Is it its customers who are cut off? " * 4, "Far is slower than near. " * 5)
     level = replace(LEVEL, hints=hints, debrief=replace(LEVEL.debrief, aha=find_level("stampede").debrief.aha))

@@ -145,7 +145,7 @@ async def finish(player, name, offer, *moves):
     await player.until_analysed()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_a_loser_sees_neither_the_mistake_nor_the_solution_until_the_what_if(tmp_path: Path) -> None:
     level = find_level("opening-bell")
     lesson = words(level.debrief.aha)[:40]
@@ -167,7 +167,7 @@ async def test_a_loser_sees_neither_the_mistake_nor_the_solution_until_the_what_
         assert all(secret in words(player.text) for secret in ("reads n3 strong", lesson))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_a_what_if_that_opens_early_moves_to_the_mistake_once_it_is_found(tmp_path: Path) -> None:
     level = find_level("opening-bell")
     async with playing(tmp_path, level=level, home=True) as player:
@@ -193,7 +193,7 @@ async def test_a_strategy_with_settings_is_retried_by_way_of_its_sliders(tmp_pat
         assert (player.shift.config.offer.name, player.shift.config.seed) == ("quorum", "MOSS")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_a_win_says_what_three_stars_take_on_this_kind_of_night(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), level=find_level("read-the-room"), home=True) as player:
         await finish(player, "read-the-room", "crdt", "6s freeze n1")
@@ -205,7 +205,7 @@ async def test_a_win_says_what_three_stars_take_on_this_kind_of_night(tmp_path: 
         assert "a " + tr("tradeoff.another-night") in words(player.page_text)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_debrief_reveals_the_cause_and_the_next_shift_recalls_it(tmp_path):
     tempted = run_level(
         TWO_CAUSES, seed=CUT_SEED, moves=["page 1 + 2s promote n2", "page 1 + 2s route north n2"]

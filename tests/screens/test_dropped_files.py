@@ -108,7 +108,7 @@ def test_replay_may_claim_any_number_of_stars(stars):
     assert len(re.findall("[★☆]", view.sentences[0])) == 3
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("form", ["text", "my run.capreplay", "my run.html"])
 async def test_pasted_replay_or_path_offers_the_run(tmp_path, form):
     level = load_text(f"{FIRST_CUT.source}\n# Built from cap3:AAAA and cap7:BBBB\n")
@@ -144,7 +144,7 @@ async def test_hosted_game_answers_alike_whether_or_not_the_server_has_the_file(
                 assert await notice_after_pasting(player, style(tmp_path / name)) == tr("game.no-files-here")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_friends_run_in_a_new_save_plays_at_once_and_returns_to_the_tutorial(tmp_path):
     async with playing(tmp_path, size=(80, 24), tutorial=None, platform=Platform(verify_timeout_s=300)) as player:
         player.app.post_message(events.Paste(encode_run(ScoredRun(FIRST_CUT, idle_result()))))
@@ -157,7 +157,7 @@ async def test_friends_run_in_a_new_save_plays_at_once_and_returns_to_the_tutori
         assert isinstance(player.app.screen, TutorialScreen)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
     first = encode_run(ScoredRun(FIRST_CUT, idle_result()))
     second = encode_run(ScoredRun(FIRST_CUT, RunChoices("raft", "PEAR").run(FIRST_CUT, until_us=1_000_000).result))

@@ -230,7 +230,7 @@ async def test_editor_notes_a_key_that_is_indented_into_prose(tmp_path: Path) ->
         assert quote("editor.valid") in player.text
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("runs", "play"), [(8, "reference"), (100_000, "found so far")])
 async def test_the_search_inserts_its_plays_in_one_edit(tmp_path, monkeypatch, runs, play):
     monkeypatch.setattr("capgame.tui.editor.search.DEFAULT_RUNS", runs)
@@ -245,7 +245,7 @@ async def test_the_search_inserts_its_plays_in_one_edit(tmp_path, monkeypatch, r
         assert editor(player).text == text == (tmp_path / "night.yaml").read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 async def test_the_searchs_advice_is_shown_whole_and_stays_until_escape(tmp_path, size):
     async with writing(tmp_path, LIBRARY.replace("id: mine", "id: night"), size) as player:

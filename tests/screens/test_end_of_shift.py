@@ -33,6 +33,7 @@ async def settled_live(level, choices, on_progress=lambda _: None):
     return build_result(session)
 
 
+@pytest.mark.soak
 async def test_a_cluster_that_never_fully_answers_is_judged_without_its_digest():
     level = find_level("man-overboard")
     choices = RunChoices.of_play(next(play for play in level.plays if play.name == "best raft"))

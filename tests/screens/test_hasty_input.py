@@ -129,6 +129,7 @@ async def test_details_open_on_the_story_in_a_level_with_settings(tmp_path):
         assert player.app.screen.page is Page.SCENARIO
 
 
+@pytest.mark.soak
 async def test_closed_screens_and_their_sessions_are_freed(tmp_path):
     async def play(rounds):
         for _ in range(rounds):

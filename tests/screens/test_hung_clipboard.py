@@ -103,6 +103,7 @@ async def test_the_tool_is_killed(tool, monkeypatch, error):
     assert read(tool) == b""
 
 
+@pytest.mark.soak
 @needs_posix
 def test_the_tool_ends_even_if_the_game_is_killed(tool):
     program = (

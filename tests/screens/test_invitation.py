@@ -21,6 +21,7 @@ def shared():
     return result, encode_run(ScoredRun(find_level("sold-out"), result))
 
 
+@pytest.mark.soak
 async def test_pasted_run_is_the_rival_before_and_after_the_shift(tmp_path):
     result, code = shared()
     target = tr("rival.named-to-beat", name="Ada", outcome="")
@@ -48,6 +49,7 @@ def test_replay_says_whose_score_it_is_and_how_to_watch_or_beat_it(before, name)
     ]
 
 
+@pytest.mark.soak
 async def test_a_rivals_design_is_hidden_until_it_is_asked_for(tmp_path):
     level = find_level("rolling-blackouts")
     theirs = run_level(level, strategy="raft", knobs={"place": "2-1-0-2"}).result

@@ -75,6 +75,7 @@ def test_a_stopped_game_can_be_killed_where_background_output_stops_a_job(tmp_pa
     assert terminal.ended()[0] == 143
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("way", ["ctrl+z", "SIGTSTP"])
 def test_a_game_in_the_background_waits_for_the_foreground(tmp_path, way):
     terminal = stop_game(tmp_path, way, "bg", "fg")

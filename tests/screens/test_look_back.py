@@ -90,7 +90,7 @@ async def play_until(player: Player, at: int) -> None:
         await player.frames(1, real_us=min(250_000, at - live.session.now))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_lost_shift_can_be_won_by_resuming_from_the_debrief(tmp_path: Path) -> None:
     """The look-back opens at the first page, where the missing move is made."""
     async with playing(tmp_path, level=SHORT, analysed=False) as player:
@@ -171,7 +171,7 @@ async def test_look_back_steps_by_seconds_and_events_without_changing_the_shift(
         assert player.shift is shift  # somebody else's run does not take its place
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_cancelled_move_in_the_look_back_keeps_the_later_run(tmp_path: Path) -> None:
     async with playing(tmp_path, level=SHORT) as player:
         await play_until(player, 5 * S)

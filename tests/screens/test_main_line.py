@@ -40,6 +40,7 @@ async def win(player):
     await player.until_analysed()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("size", [(80, 24), pytest.param((100, 32), marks=pytest.mark.soak), (120, 40)])
 @pytest.mark.parametrize("stars", [pytest.param(0, marks=pytest.mark.soak), 3])
 async def test_home_shows_every_level_without_scrolling_and_a_click_selects_it(tmp_path, size, stars):
@@ -54,6 +55,7 @@ async def test_home_shows_every_level_without_scrolling_and_a_click_selects_it(t
             assert player.app.screen.body.max_scroll_y == 0
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("parent", soak_except(PARENTS, "just-looking", "rolling-blackouts"))
 async def test_a_win_offers_its_side_levels_without_scrolling(tmp_path, parent):
     sides = [level for level in LEVELS if level.branch and level.branch.parent == parent]
@@ -89,6 +91,7 @@ async def beat_a_friend(player):
     await player.press("enter")
 
 
+@pytest.mark.soak
 async def test_the_tutorial_goes_on_where_a_friends_code_interrupted_it(tmp_path):
     async with playing(tmp_path, tutorial=None) as player:
         await player.do("write", "read")
@@ -101,6 +104,7 @@ async def test_the_tutorial_goes_on_where_a_friends_code_interrupted_it(tmp_path
         assert not is_first_launch(Progress(tmp_path))
 
 
+@pytest.mark.soak
 async def test_a_friends_code_leaves_the_players_place_in_the_campaign_alone(tmp_path):
     Progress(tmp_path).record(make_result(level={"id": "sold-out", "hash": "", "title": ""}, stars=2))
     async with playing(tmp_path) as player:

@@ -34,7 +34,7 @@ async def run_to_merge(player):
 
 
 @pytest.mark.parametrize("key", ["", "g"])
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_gaps_fill_at_normal_speed_unless_a_key_is_pressed(tmp_path, key):
     options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=False, kernel="stepped", prepares_rewind=False)
     async with playing(

@@ -85,7 +85,7 @@ async def test_confirmation_resists_key_repeat_and_moves_that_would_make_it_unaf
         assert [record.move.text for record in records] == ["promote n2"]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_force_that_discards_committed_entries_is_previewed_as_a_loss():
     source = level("raft", faults=("at: 1s, cut: n5 | *",)).source
     preview = preview_at(load_text(re.sub(r"keys: \d+", "keys: fresh", source)), "force n5", second=5)

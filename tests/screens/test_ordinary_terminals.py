@@ -40,7 +40,7 @@ def test_invalid_ambiguous_width_is_rejected():
         configured_width({"CAPGAME_AMBIGUOUS_WIDTH": "wide"})
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("cells", [1, 2])
 def test_ambiguous_glyphs_are_replaced_if_the_terminal_draws_them_wide(tmp_path, cells):
     terminal = Terminal(tmp_path, "--lang", "zh")

@@ -76,6 +76,7 @@ def figures(player, label):
     return [int(figure.replace(",", "")) for figure in re.findall(r"┃[█░ ]+~?([\d,]+)", row)]
 
 
+@pytest.mark.soak
 async def test_the_rows_have_the_figures_of_the_real_runs_and_no_stars(stopped):
     shift = find_level("overbooked")
     idle = run_level(shift, strategy="crdt").result
@@ -112,6 +113,7 @@ async def test_a_promotion_looks_like_a_first_step_and_leaves_the_map_in_place(s
         assert (player.where("▗▄DOOR"), player.where("⌂ 14/s")) == corners
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("freezes", [True, False])
 async def test_the_heal_says_so_if_no_move_can_undo_the_loss(stopped, freezes):
     async with stopped("two-box-offices", "primary-backup", 5) as player:
@@ -124,6 +126,7 @@ async def test_the_heal_says_so_if_no_move_can_undo_the_loss(stopped, freezes):
         assert ("if you never thaw n1" in player.text) == freezes
 
 
+@pytest.mark.soak
 async def test_there_is_no_outlook_while_a_side_is_out_of_sight(stopped):
     async with stopped("volunteers-wanted", "crdt", 10) as player:
         await press(player, "z", "1")
@@ -134,6 +137,7 @@ async def test_there_is_no_outlook_while_a_side_is_out_of_sight(stopped):
         assert quote("outlook.your-estimate") in player.text
 
 
+@pytest.mark.soak
 async def test_a_refund_has_no_row_where_customers_cancel_but_one_that_is_too_dear_says_so(stopped):
     async with stopped("volunteers-wanted", "crdt", 32.3) as player:  # the limit is 367, and a refund costs 2
         await press(player, "dollar_sign", *"183")

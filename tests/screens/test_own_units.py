@@ -61,6 +61,7 @@ async def tour(player, offer, move):
     return "\n".join(screens)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("source", "offer", "move", "size", "language"),
     [
@@ -85,6 +86,7 @@ async def test_no_screen_has_the_default_unit_or_a_bare_region(source, offer, mo
         assert level_words() == NO_WORDS
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("size", "language"), [(LARGE, "en"), pytest.param(SMALL, "zh_CN", marks=pytest.mark.soak)])
 @pytest.mark.parametrize("kind", soak_except(STORIES, "counter"))
 async def test_no_screen_has_a_default_noun(kind, size, language, tmp_path):

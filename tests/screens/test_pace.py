@@ -222,7 +222,7 @@ async def test_pages_can_be_read_again_while_a_move_is_entered(tmp_path):
         assert shift.move_input.state.draft is not None
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_enter_leads_to_the_debrief_only_once_the_shift_cannot_be_won(tmp_path):
     async with playing(tmp_path, size=(80, 24), level=find_level("opening-bell"), home=True, analysed=False) as player:
         shift = await begin(player, "opening-bell", "crdt")

@@ -127,6 +127,7 @@ async def test_votes_in_flight_are_still_shown_after_an_undo(tmp_path):
         assert sorted(messages(player)) == sorted(before)
 
 
+@pytest.mark.soak
 async def test_figure_8_by_hand(tmp_path):
     async with playground(tmp_path) as player:
         await open_five_raft_nodes(player)
@@ -147,6 +148,7 @@ async def test_figure_8_by_hand(tmp_path):
         assert "n2 said yes: n5's log ended in a later term (3, not 2), so it replaces n2's." in player.text
 
 
+@pytest.mark.soak
 async def test_figure_8_by_hand_says_why_n5_loses_once_term_4_is_on_a_majority(tmp_path):
     async with playground(tmp_path) as player:
         await open_five_raft_nodes(player)
@@ -177,6 +179,7 @@ async def test_a_split_vote_by_hand(tmp_path):
         assert [nodes[name].tally.replied for name in ("n1", "n3")] == [("n1", "n5"), ("n3", "n4")]
 
 
+@pytest.mark.soak
 async def test_the_election_restriction_by_hand(tmp_path):
     async with playground(tmp_path) as player:
         await perform(player, "try", "Raft's figure 8", "clear_steps", "n5", "cut it off", "n2", "write")

@@ -18,6 +18,7 @@ from tests.support.raw_input import send
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "seed"),
     [("rain-or-shine", "SODA8"), pytest.param("rain-or-shine", "", marks=pytest.mark.soak), ("skeleton-crew", "")],
@@ -168,6 +169,7 @@ async def test_planning_is_explained_only_while_it_is_possible(tmp_path):
         assert player.text.count("0:35") == 2  # in the page and on the axis
 
 
+@pytest.mark.soak
 async def test_a_move_inside_an_announced_cut_is_marked_and_the_result_has_its_refusal(tmp_path):
     async with shift(tmp_path, find_level("rain-or-shine"), "raft", "RINA6") as player:
         await enter(player, "2s transfer n3", "36s transfer n1")
@@ -198,6 +200,7 @@ async def test_a_lost_shift_suggests_no_move_but_accepts_one(tmp_path):
         assert player.shift.live.session.operator.records[-1].accepted
 
 
+@pytest.mark.soak
 async def test_the_what_if_shows_the_decisive_move_and_the_debrief_then_rewinds_to_it(tmp_path):
     level = find_level("skeleton-crew")
     moves = "3s route coast n1", "53s promote n2", "71s reconcile all replay"

@@ -70,6 +70,7 @@ async def test_a_cut_while_paused_is_in_force_and_the_clock_stays_paused(tmp_pat
         assert player.shift.view.cuts
 
 
+@pytest.mark.soak
 async def test_saving_shows_the_budgets_of_the_saved_file(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     text = SHORT + "faults: [{at: 2s, for: 15s, cut: us | eu}]\n"
@@ -86,6 +87,7 @@ async def test_saving_shows_the_budgets_of_the_saved_file(tmp_path, monkeypatch)
         assert player.shift.config.level.score == saved.score
 
 
+@pytest.mark.soak
 async def test_a_saved_level_gets_its_budgets_although_the_player_has_moved_on(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     may_calibrate = asyncio.Event()

@@ -43,7 +43,7 @@ async def test_the_request_form_always_opens_on_a_read(tmp_path):
         assert labels(player) == ["n1: read", "n3: read"]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_adding_an_item_again_explains_tags_and_the_advice_shows_an_add_that_wins(tmp_path):
     async with playground(tmp_path, strategy="crdt", workload="cart") as player:
         await act(player, *"1wc1k3R", "down", "a", "down", "down", "1", "enter")

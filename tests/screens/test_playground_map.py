@@ -53,6 +53,7 @@ def active_faults(screen: PlaygroundScreen) -> list[str]:
     return [f"{active.fault.word} {active.target}" for active in screen.live.session.nemesis.active]
 
 
+@pytest.mark.soak
 async def test_eleven_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player)
@@ -130,6 +131,7 @@ async def test_node_menu_works_by_keys_and_keeps_the_clock_paused(tmp_path):
         assert [record.move.text for record in screen.live.session.operator.records] == ["freeze n2"]
 
 
+@pytest.mark.soak
 async def test_the_model_changes_at_its_reading_and_a_pin_joins_the_comparison(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player)

@@ -85,7 +85,7 @@ async def test_a_request_runs_a_paused_clock_until_its_answer(tmp_path, size):
         assert "write 1 (x)" in player.text
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_requests_survive_another_strategy_a_rewind_and_saving(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     async with playing(tmp_path) as player:

@@ -123,7 +123,7 @@ async def test_invalid_fault_target_is_rejected_in_the_form(tmp_path: Path) -> N
         assert "'n9'" in player.text
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_playground_is_saved_as_a_level_and_resumed_from_its_draft(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -188,7 +188,7 @@ async def test_saved_path_is_shown_in_full_and_the_level_opens_by_a_key(
         assert isinstance(player.app.screen, opened)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_finished_run_offers_the_comparison_and_can_be_rewound(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         player.app.switch_screen(open_playground(player.app, PlaygroundState(own_level_text({"length": "10s"}))))

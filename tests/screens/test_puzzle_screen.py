@@ -67,7 +67,7 @@ def two_puzzles(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(screens, "load_all_puzzles", lambda: (BREAKS, HOLDS))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_breaking_a_claim_at_par_by_keys_earns_three_stars_and_is_remembered(tmp_path: Path) -> None:
     """The script is a slow clock on the leader, then a cut."""
 
@@ -229,7 +229,7 @@ def test_puzzle_progress_keeps_the_lowest_price_and_tolerates_malformed_entries(
     assert puzzle_stars(progress) == {}
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The code opens the same night with moves allowed, and the debrief compares both runs."""
     sent: list[str] = []

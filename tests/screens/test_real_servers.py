@@ -323,6 +323,7 @@ async def test_every_offered_move_has_a_preview(tmp_path, clock, backend):
         assert any(previews)
 
 
+@pytest.mark.soak
 async def test_the_playground_adds_requests_and_faults_while_it_runs(tmp_path, servers, clock):
     async with opened(tmp_path, playground()) as player:
         session = player.shift.session
@@ -363,6 +364,7 @@ async def test_the_buttons_send_requests_to_real_servers(tmp_path, clock):
         assert f"n3: read → {write.value}" in player.text
 
 
+@pytest.mark.soak
 async def test_the_playground_offers_only_what_the_backend_supports(tmp_path, clock):
     async with opened(tmp_path, playground("redis")) as player:
         await wait(player, clock, 3)

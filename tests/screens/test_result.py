@@ -53,6 +53,7 @@ async def test_says_what_the_move_changed_and_what_three_stars_need(choices, eff
     assert describe_third_star(view, 810).endswith(f"{need}.")
 
 
+@pytest.mark.soak
 async def test_the_rows_credit_a_failover_that_loses_its_sales_with_the_uptime():
     analysis = await analyse(find_level("two-box-offices"), play("primary-backup", "5s promote n2", night="PLAY"))
     own, idle = analysis.table.runs
@@ -69,12 +70,14 @@ async def test_two_losses_are_compared_by_their_meters_and_not_their_scores(move
     assert not describe_move_effect(analysis.trade_off)
 
 
+@pytest.mark.soak
 async def test_a_strategy_that_wins_only_on_other_nights_is_not_worth_a_rewind():
     level = find_level("closing-night")
     analyses = [await analyse(level, play(offer, night="FEST")) for offer in ("escrow", "primary-backup")]
     assert [analysis.is_plan_sound for analysis in analyses] == [False, True]
 
 
+@pytest.mark.soak
 async def test_leaving_early_shows_what_the_own_strategy_can_reach(tmp_path):
     async with playing(tmp_path, level=OVERBOOKED, skip_home=True) as player:
         await player.end_with(play("crdt").run(OVERBOOKED, until_us=5_000_000).result, left=True)
@@ -82,6 +85,7 @@ async def test_leaving_early_shows_what_the_own_strategy_can_reach(tmp_path):
         assert "★★★ 882" in player.text
 
 
+@pytest.mark.soak
 async def test_a_row_with_several_products_plays_the_strategies_that_earned_its_score(tmp_path):
     choices = play("cart=raft,seats=crdt,wallet=crdt", night="GALA")
     async with result_on_screen(tmp_path, find_level("opening-night"), choices) as (player, analysis):
@@ -97,6 +101,7 @@ async def test_the_same_move_a_second_apart_gets_no_row_but_doing_nothing_does()
     assert [row.name for row in table.others] == ["crdt"]
 
 
+@pytest.mark.soak
 async def test_two_stars_show_the_best_score_but_its_move_and_the_lesson_only_on_request(tmp_path):
     async with result_on_screen(tmp_path, OVERBOOKED, play("escrow")) as (player, analysis):
         result = str(player.text)
@@ -168,6 +173,7 @@ async def test_the_best_play_earns_a_crown_only_if_it_took_some_tuning(name, cho
     assert (view.distinction is not None) == is_crowned
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", ["overbooked", "opening-night", "two-box-offices"])
 async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_path, monkeypatch, name):
     monkeypatch.setattr("capgame.tui.debrief.preparation.prepare_account", AsyncMock())  # it lasts as long as the shift
@@ -185,6 +191,7 @@ async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_p
     assert not analysis.trade_off.failed
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "level",
     [

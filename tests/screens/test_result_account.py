@@ -110,6 +110,7 @@ def test_the_first_line_of_a_win_names_no_limit():
     assert quote("account.over-limit") not in first_line(won())
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("size", [SMALL, LARGE])
 async def test_counts_come_first_and_the_causes_move_nothing_below_them(tmp_path, monkeypatch, size):
     lost = FAILOVER.run(BOX_OFFICES).result
@@ -160,6 +161,7 @@ async def test_an_item_that_no_longer_fits_loses_its_letter(tmp_path):
         assert account_letters(player) == timeline_letters(player) == ["A", "B"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("left", [False, True], ids=["finished", "left"])
 async def test_the_result_reveals_the_hidden_cause_unless_the_player_left_early(tmp_path, left):
     level = find_level("stampede")
@@ -196,6 +198,7 @@ async def test_a_run_that_cannot_be_reproduced_has_counts_and_no_cause(tmp_path,
         assert expected in player.text
 
 
+@pytest.mark.soak
 async def test_an_account_prepared_during_the_shift_needs_no_turn_at_the_result(tmp_path):
     options = PlayerOptions(kernel="stepped", reduced_motion=True, prepares_rewind=False, prepares_result=True)
     pool = TurnRecordingPool()

@@ -19,6 +19,7 @@ from tests.support.sampling import sample_cases
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.soak
 async def test_three_keys_shift_a_move_that_was_made_by_hand(tmp_path):
     level = find_level("overbooked")
     before, after = (run_level(level, strategy="crdt", moves=[f"{at}s freeze n3"]).result for at in (4, 5))
@@ -86,6 +87,7 @@ async def test_an_abandoned_attempt_keeps_its_plan_and_a_new_page_still_stops(tm
             assert not planned(player)
 
 
+@pytest.mark.soak
 async def test_the_best_plan_survives_a_worse_try_and_quitting(tmp_path):
     best, better = (run_level(LEVEL, seed="LATE", moves=[f"{at}s route b n1"]).result for at in (6, 5))
     async with shift(tmp_path, seed="LATE", analysed=False) as player:
@@ -104,6 +106,7 @@ async def test_the_best_plan_survives_a_worse_try_and_quitting(tmp_path):
         assert "best try" not in player.text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", sample_cases(range(3), 1))
 async def test_random_edits_rewinds_and_resizes_keep_the_headless_digest(tmp_path, seed):
     rng, digests = random.Random(seed), set()

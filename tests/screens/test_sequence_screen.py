@@ -15,7 +15,7 @@ from tests.support.quotes import quote
 from tests.support.result_screen import result_on_screen
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_m_in_the_details_shows_the_selected_item_and_keeps_the_last_one_selected(tmp_path: Path) -> None:
     async with result_on_screen(tmp_path, find_level("closing-night"), RunChoices("escrow", "FEST")) as (
         player,
@@ -53,7 +53,7 @@ async def test_m_in_a_case_shows_the_same_example(tmp_path: Path) -> None:
         assert player.app.screen is case
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_a_win_without_items_has_no_diagram_and_its_case_is_a_rivals(tmp_path: Path) -> None:
     async with result_on_screen(tmp_path, find_level("one-cart-two-phones"), RunChoices("crdt")) as (player, analysis):
         assert not analysis.account.items

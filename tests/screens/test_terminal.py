@@ -33,7 +33,7 @@ def open_shift(folder, *words):
     raise AssertionError(terminal.shown[-2000:])
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("words", [(), ("tutorial",)], ids=["first launch", "command"])
 def test_the_tutorial_opens(tmp_path, words):
     if words:
@@ -44,7 +44,7 @@ def test_the_tutorial_opens(tmp_path, words):
     assert terminal.ended()[0] == 0
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGHUP])
 def test_signal_restores_the_terminal(tmp_path: Path, number: signal.Signals) -> None:
     """The alternate screen and mouse reporting are switched off."""
@@ -65,7 +65,7 @@ raise SystemExit(main(["play", "first-cut", "--strategy", "raft"]))
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_closing_the_terminal_ends_the_game_without_waiting_for_the_grace_period(tmp_path: Path) -> None:
     terminal = open_shift(tmp_path, "-c", WITHOUT_GRACE)
     terminal.read(1)
@@ -82,7 +82,7 @@ raise SystemExit(main(["play", "first-cut", "--strategy", "raft"]))
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_sigint_restores_the_terminal_without_asyncio_signal_support(tmp_path: Path) -> None:
     """As on Windows, which also lacks SIGHUP."""
     terminal = open_shift(tmp_path, "-c", LIKE_WINDOWS)
@@ -141,7 +141,7 @@ def test_crash_restores_the_terminal_and_writes_a_report(tmp_path: Path) -> None
         assert words in report, words
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_ctrl_c_asks_before_abandoning_a_shift(tmp_path: Path) -> None:
     """A second press quits."""
     terminal = open_shift(tmp_path, *PLAY)
@@ -186,7 +186,7 @@ raise SystemExit(main(["play", "first-cut", "--strategy", "raft"]))
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("keys", [b"\x1b[<0;4;4M", b"\x0f?"], ids=["reader", "writer"])
 def test_crash_in_a_thread_of_the_driver_restores_the_terminal_and_writes_a_report(tmp_path: Path, keys: bytes) -> None:
     terminal = Terminal(tmp_path, "-c", BROKEN_THREAD)

@@ -73,6 +73,7 @@ async def test_enter_refuses_an_unfinished_value_and_typing_goes_on(tmp_path):
         assert [record.move.text for record in records] == ["tune election-timeout 2s"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("way", soak_except(("keys", "command line"), "keys"))
 @pytest.mark.parametrize("strategy", soak_except(TUNED, "raft"))
 async def test_every_prefix_of_a_knobs_value(tmp_path, strategy, way):
@@ -90,6 +91,7 @@ async def test_every_prefix_of_a_knobs_value(tmp_path, strategy, way):
         assert not player.shift.live.session.operator.records
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("strategy", soak_except(TUNED, "escrow"))
 async def test_every_prefix_of_a_move(tmp_path, strategy):
     async with playing(tmp_path, size=(80, 24), won=True, projected=True) as player:
@@ -105,6 +107,7 @@ async def test_every_prefix_of_a_move(tmp_path, strategy):
             await send(player, ["escape"])
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "key", soak_except(("N", "R", "ctrl+s", *(spec.key for spec in FAULTS.values() if spec.key)), "R")
 )

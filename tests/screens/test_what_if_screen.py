@@ -32,6 +32,7 @@ def frozen_at(second):
     return run_level(OVERBOOKED, strategy="crdt", moves=[f"{second}s freeze n3"] if second else []).result
 
 
+@pytest.mark.soak
 async def test_each_point_equals_its_headless_run_and_joins_the_known_plays(tmp_path):
     async with playing(tmp_path, size=(80, 24), level=OVERBOOKED) as player:
         await player.end_with(frozen_late())
@@ -55,6 +56,7 @@ async def test_each_point_equals_its_headless_run_and_joins_the_known_plays(tmp_
         assert f"{best} ★★★" in player.text
 
 
+@pytest.mark.soak
 async def test_the_dial_stays_on_the_smallest_screen_below_two_lines_of_advice(tmp_path):
     async with playing(tmp_path, size=(80, 24), level=find_level("keep-the-receipt")) as player:
         await player.end_with(idle_result("keep-the-receipt", strategy="async", moves=("8s promote n2",)))
@@ -107,6 +109,7 @@ async def test_enter_after_a_loss_with_other_settings_returns_to_the_choice(tmp_
         assert player.app.campaign.level.id == level.id
 
 
+@pytest.mark.soak
 async def test_the_playgrounds_what_if_agrees_with_its_comparison_and_can_be_played_on(tmp_path):
     async with playing(tmp_path, size=(80, 24), home=True) as player:
         await player.do("playground")
@@ -144,6 +147,7 @@ async def test_playing_on_says_which_moves_are_made_and_which_are_left(tmp_path,
         ]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("waits", [True, False], ids=["after the analysis", "at once"])
 async def test_show_me_how_opens_on_the_better_play(tmp_path, waits):
     async with playing(tmp_path, size=(80, 24), level=find_level("closing-night")) as player:
@@ -167,6 +171,7 @@ async def test_show_me_how_opens_on_the_better_play(tmp_path, waits):
         assert what_if.choices(what_if.play) == what_if.own
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("second", [5, 0], ids=["won", "lost"])
 async def test_the_what_if_shows_earlier_attempts_and_a_selected_row_can_be_watched(tmp_path, second):
     Progress(tmp_path).record(frozen_at(30))

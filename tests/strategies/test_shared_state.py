@@ -139,7 +139,7 @@ def test_run_and_soak_name_the_attribute(tmp_path: Path) -> None:
         assert json.loads(capgame(*soak, "--json", *load).stdout)["shared_state"] == ["Mine.data"]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("body", ["capgame_run(LEVEL)", "capgame_start(LEVEL).advance('1s')"])
 def test_pytest_summary_names_the_attribute_of_a_passing_test(pytester: pytest.Pytester, body: str) -> None:
     level = LEVEL.replace("NAME", "mine")

@@ -144,7 +144,7 @@ def test_a_heal_stops_the_clock_once_if_it_leaves_something_to_do(moves, pauses)
     assert [reason is not None for reason in reasons] == [False, pauses, False]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_refunds_are_closed_outside_their_window_and_then_leave_no_decision():
     def refund_is_closed(seconds):
         verbs = build_shift_view(at("volunteers-wanted", seconds, offer="crdt")).verbs

@@ -118,6 +118,7 @@ def test_drum_kit_leaves_one_replica_and_returns_to_both():
     assert "the drum kit is back in the cart, although Dad had removed it" in steps[-1].sentence
 
 
+@pytest.mark.soak
 def test_winner_sees_the_post_overtake_the_list_and_causal_hold_it_back():
     steps = rival_case("not-for-the-boss")
     theirs, yours = steps[:5], steps[5:]
@@ -170,6 +171,7 @@ def test_a_pool_of_free_wrong_answers_has_an_example():
     assert "out of date" in build_diagram(ScoredRun(level, result), pool).conclusion
 
 
+@pytest.mark.soak
 def test_job_that_ended_at_the_resource_asks_a_lock_server_for_the_lock():
     level = load_text(LOCK_LEVEL, "mine.yaml")
     run = run_level(level)
@@ -264,6 +266,7 @@ def test_a_write_that_a_failover_discards_is_told_in_the_levels_nouns():
     assert re.match(r"A customer had a confirmation for order #\d+, but no replica has kept", last), last
 
 
+@pytest.mark.soak
 def test_each_items_example_is_from_its_own_region_and_time():
     run = run_level(find_level("closing-night"), strategy="escrow", seed="FEST")
     items = account_of(run).items
@@ -279,6 +282,7 @@ def refunded_night():
     return run, account_of(run).items
 
 
+@pytest.mark.soak
 def test_a_refund_is_told_as_the_players_move_after_the_sale_that_it_takes_back():
     run, (refunds, *_) = refunded_night()
     sale, refund = example_of_item(run, refunds).case.ops

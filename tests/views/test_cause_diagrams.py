@@ -52,7 +52,7 @@ def test_unserved_request_diagram_ends_with_recovery(run: HeadlessRun) -> None:
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_every_items_diagram_and_case_tell_the_same_requests_in_the_same_words(run: HeadlessRun) -> None:
     for item in account_of(run).items:
         diagram = diagram_of(run, item)

@@ -60,7 +60,7 @@ def test_every_shipped_strategy_has_its_own_texts():
     assert set(DESCRIBERS) == set(BUILTIN_STRATEGIES)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_no_two_cards_of_a_level_read_the_same():
     for level in LEVELS:
         for product in chooser_view(level, {}, LevelExperience()).products:
@@ -143,7 +143,7 @@ def test_changing_a_knob_changes_the_card():
     assert labels == [CapLabel.AP, CapLabel.NEITHER]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_card_order_ignores_file_order_and_does_not_reveal_the_winner():
     first_wins = []
     for level in LEVELS:
@@ -184,7 +184,7 @@ def test_the_limits_are_those_of_the_night_that_is_played(night):
     assert (limits.uptime_name.harm, limits.correctness_name.harm) == ("FAILED REQUESTS", "OVERSOLD SEATS")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_every_strategy_of_every_level_can_be_drawn_with_the_budgets_of_its_run():
     for level in LEVELS:
         chooser_view(level, {}, LevelExperience(), "MANGO")
@@ -273,7 +273,7 @@ def test_a_third_party_strategy_is_described_by_its_own_declarations(monkeypatch
         assert verbatim("Any copy may be read.") in page(level, size, {"": "mine"})
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_every_system_on_a_card_is_in_the_docs():
     sources = (Path(capgame.__file__).parents[1] / "docs" / "strategies.md").read_text(encoding="utf-8")
     for level in LEVELS:

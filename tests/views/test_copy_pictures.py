@@ -146,7 +146,7 @@ def test_the_oracle_notices_a_picture_that_hides_gaps(monkeypatch):
     assert {finding.kind for finding in report.findings} == {"picture: gaps"}
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_copies_that_differ_after_a_wipe_are_not_put_down_to_an_unconfirmed_update():
     session = run_level(find_level("stampede"), strategy="escrow", seed="D9", until_us=24_200_000).session
     report = Report()

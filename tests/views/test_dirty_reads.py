@@ -93,7 +93,7 @@ def test_the_digest_the_charges_and_the_json_are_those_of_the_live_count():
     assert from_json(RunResult, document) == run.result
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_item_and_the_report_name_the_dirty_read():
     level, run = play()
     assert item_of(run, "stale-read").explanation.reason == DirtyReads(("n2",))
@@ -128,7 +128,7 @@ def test_a_counter_that_goes_back_is_explained_by_the_unconfirmed_add():
     assert_oracle_agrees(level, run)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_cart_that_goes_back_is_explained_by_the_unconfirmed_add():
     requests = ["2s n1 add c0 1", "6s n1 add c0 2", "7s n2 view c0", "7.5s n1 view c0", "26s n1 view c0"]
     level, run = play((REGISTER, "{kind: cart, carts: 1, view: 50%, add: 50%}"), requests=requests)
@@ -142,7 +142,7 @@ def test_an_item_that_returns_is_explained_by_the_unconfirmed_removal():
     assert causes(run) == [("n2", ())]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_each_key_has_its_own_dirty_read():
     requests = ["2s n1 write x 1", "6s n1 write x 2", "6.1s n1 write y 3", "7.5s n2 read x", "7.6s n2 read y"]
     level, run = play(requests=[*requests, "16s n3 read y", "17s n4 read x", "18s n5 read x"])

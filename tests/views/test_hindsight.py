@@ -49,7 +49,7 @@ def test_advice_in_a_level_without_plays_waits_for_the_fault():
     assert analyse(level, "KIWI").better_play.choices.moves[0].startswith("12s route b")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_late_mend_is_advised_for_when_the_ferry_has_landed():
     level, shares = find_level("any-port"), ("8s rebalance n2 n1 8250", "8s rebalance n2 n3 3450")
     late, idle = analyse(level, "MOSA2", *shares, "1m mend west bank"), analyse(level, "MOSA2", "70s mend east bank")

@@ -126,7 +126,7 @@ def test_a_promise_is_broken_once_the_ledger_calls_a_write_lost(second, status):
     assert view.truth.usage.label.status[-1] == status
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_bar_counts_the_tickets_in_the_hall_and_json_counts_updates(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     arguments = "run", "volunteers-wanted", "--play", "reference"
@@ -176,7 +176,7 @@ def test_an_observation_has_the_live_totals():
         assert game.observe().ledger.waiting == 52
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_run_sweep_diff_and_reports_give_one_count(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     level = case_level("bank-net", model=("eventual", "invariant"), mix=("withdraw: 45%, deposit: 45%", "deposit: 90%"))

@@ -83,7 +83,7 @@ def test_endings_do_not_change_the_hash():
     assert load_text(LEVEL).hash == load_text(LEVEL.partition("  endings:")[0]).hash
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_lucky_win_ending_says_how_other_seeds_go():
     level = find_level("not-for-the-boss")
     run = run_level(level, strategy="eventual", seed="DERI6")

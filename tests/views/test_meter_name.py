@@ -116,7 +116,7 @@ async def play_until(player, at_us):
     return screens
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_name_is_the_same_from_the_choice_to_the_result(tmp_path):
     async with playing(tmp_path, level=load(prices="stale-read: 2", allow="freeze"), size=(120, 40)) as player:
         screens = [str(player.text)]

@@ -68,6 +68,7 @@ def opened(analysis):
     return what_if
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("level", "play", "knobs", "kind", "named", "secret"),
     [
@@ -106,6 +107,7 @@ def test_a_deliberate_mistake_is_named_and_its_dial_has_the_fix(level, play, kno
 LONG_PLAY = ("5.1s probe n3", "6.1s route ap n1", "6.6s repair n3", "24.5s route ap home", "24.5s repair n1")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("last", "kind"), [((), DecisionKind.NEW_MOVE), (("26.1s freeze n3",), DecisionKind.MOVE)], ids=["missing", "wrong"]
 )
@@ -118,16 +120,19 @@ def test_one_mistake_among_six_moves_takes_few_runs_to_find(last, kind):
     assert len(played) - for_rows <= 12
 
 
+@pytest.mark.soak
 def test_moves_that_only_help_together_are_missing_together():
     analysis, _ = analyse("opening-bell", "raft")
     assert quote("whatif.name-new-move", count=2) in QuotableText(analysis.trade_off.mistake)
 
 
+@pytest.mark.soak
 def test_a_sound_strategy_is_not_blamed_because_another_would_have_won_too():
     analysis, _ = analyse("mind-the-gap", "primary-backup", "25s promote n2")
     assert opened(analysis).decision.kind is DecisionKind.MOVE
 
 
+@pytest.mark.soak
 def test_a_strategy_that_cannot_win_is_blamed_before_its_moves():
     analysis, _ = analyse("read-the-room", "raft")
     assert opened(analysis).decision.kind is DecisionKind.STRATEGY
@@ -200,6 +205,7 @@ def test_another_strategy_gains_only_what_it_adds_to_the_best_of_the_players_own
     assert mistake.change.decision.kind is blamed
 
 
+@pytest.mark.soak
 def test_a_placement_is_tried_with_the_first_leader_that_is_known_to_win_on_it():
     analysis, _ = analyse("rolling-blackouts", "raft", place="bay:2 mesa:1 cape:2")
     (winner,) = (stop for stop in opened(analysis).stops if stop.label == ("0-2-2-1", "♛mesa"))

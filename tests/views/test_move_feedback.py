@@ -67,7 +67,7 @@ def test_each_winning_move_is_answered_within_two_seconds(name, answers):
         assert any(answer in f"{headline.tag} {headline.note}" for headline in headlines), record
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("offer", ["raft", "primary-backup"])
 @pytest.mark.parametrize("fault", ["cut: n3 | n1 n2", "cut: us | eu asia", "crash: n1"])
 @pytest.mark.parametrize("times", [(7,), pytest.param((4, 5, 6, 7), marks=pytest.mark.soak)], ids=["one time", "four"])

@@ -28,7 +28,7 @@ from tests.support.sampling import sample_cases
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_win_with_two_clusters_says_that_they_disagree() -> None:
     level = find_level("man-overboard")
     level = replace(level, score=replace(level.score, prices=(*level.score.prices, ("diverged-write", "1"))))
@@ -117,7 +117,7 @@ DISK = find_edition("somebody-elses-disk", "68fd51fe988c208d")
 LONELY = ("14s tune r 1", "19s tune w 1")  # what a night needs on which n4 is away
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_write_that_was_never_overwritten_is_not_blamed_on_timestamps() -> None:
     """Every key is written once."""
     view = main_view(DISK, *LONELY, strategy="sloppy", seed="JESO4", until_us=50_000_000)

@@ -72,14 +72,14 @@ def test_every_other_offer_has_a_row_with_its_key():
     assert all(f"{offer.key} {offer.name}" in text for offer in others)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_runs_with_the_same_result_stand_apart_on_the_chart():
     _, text = debrief("scan-now-ask-later", "loose", "page 1 + 1s tune r 2", keys=("w", "tab"))
     assert text.count("◉") == 2  # on the chart and in the table
     assert not re.search(r"◉\d|\d◉", text)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_with_several_products_the_page_names_the_weakest():
     _, text = debrief("opening-night", "cart=crdt,seats=escrow,wallet=raft")
     assert quote("result.weakest") + " wallet" in text

@@ -59,6 +59,7 @@ def named(measured, kind):
     return {cause for item in measured.account.items for cause in item.causes if isinstance(cause, kind)}
 
 
+@pytest.mark.soak
 def test_account_has_each_failed_request_of_the_last_night_in_both_products():
     week = play(by_runbook("KIWI", 1))
     unserved = [
@@ -72,6 +73,7 @@ def test_account_has_each_failed_request_of_the_last_night_in_both_products():
     assert {product for product, _ in unserved} == {"orders", "profiles"}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("nights", [1, 2])
 def test_items_add_up_to_the_cost_of_the_night(nights):
     result, measured = measured_runbook_night(nights)
@@ -93,6 +95,7 @@ def test_called_debt_is_named_with_its_time_since_dusk():
     assert describe_called_debt(result) in view.why
 
 
+@pytest.mark.soak
 def test_account_is_the_same_without_fork(monkeypatch):
     week = play(by_runbook("FIG/1", 1), "borrow")
     forked = measure(week)
@@ -100,6 +103,7 @@ def test_account_is_the_same_without_fork(monkeypatch):
     assert measure(week) == forked
 
 
+@pytest.mark.soak
 def test_log_replay_is_the_price_of_a_restart_that_follows_a_loan(monkeypatch):
     measured = measure(play(week_of(monkeypatch, "door"), "borrow", "restart {primary}"))
     views = night_item_views(measured)
@@ -122,6 +126,7 @@ def test_restart_without_power_is_no_second_outage(monkeypatch):
     assert [cause.at_us for cause in named(measured, FaultCause)] == [2 * SECOND_US]
 
 
+@pytest.mark.soak
 def test_wrong_clocks_are_the_price_of_the_loan_and_then_inherited(monkeypatch):
     week = week_of(monkeypatch, "query")
     for moves, cause in (

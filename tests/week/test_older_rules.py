@@ -123,6 +123,7 @@ async def test_try_opens_the_week_against_todays_score(tmp_path, monkeypatch):
     assert load_rival(Progress(tmp_path), "AM").score == today().score
 
 
+@pytest.mark.soak
 async def test_pasted_week_has_both_results_and_is_taken_on_at_todays_score(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         player.app.post_message(CodePasted(code_of(ENDS_LATER)))

@@ -26,7 +26,7 @@ from tests.week.nights import IMPROVEMENTS, TROUBLES, night, played
 RELEASED = Path(__file__).parents[1] / "released"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_week_share_text_verifies_and_has_no_spoilers():
     week = Week("KIWI")
     played(week)
@@ -61,7 +61,7 @@ def test_week_code_with_an_inflated_score_is_rejected():
         weeks.replay_week_code(weeks.encode_week(replace(record, score=record.score + 1)))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(("edition", "name"), [(1, "KIWI/1"), (2, "KIWI")])
 def test_released_week_verifies_and_resumes(edition, name, tmp_path):
     assert run(["replay", str(RELEASED / f"week-{edition}.txt")]) == 0
@@ -75,7 +75,7 @@ def day_of(at_us):
     return max(day for day in range(weeks.NIGHTS) if dusk_us(day) <= at_us)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_an_answer_that_a_later_night_proves_wrong_is_not_counted_as_served():
     code = (RELEASED / "week-1.txt").read_text("utf-8").split()[-1]
     week = weeks.replay_week_code(code).week
@@ -101,7 +101,7 @@ def test_released_chinese_share_text_verifies():
     assert run(["replay", str(RELEASED / "week-1.zh.txt")]) == 0
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_released_weeks_are_all_verified_and_ranked(capsys):
     assert run(["rank", str(RELEASED / "week-1-chat.txt"), "--json", "--jobs", "1"]) == 0
     rows = json.loads(capsys.readouterr().out)["weeks"]

@@ -122,6 +122,7 @@ def test_saved_rival_belongs_to_one_week_and_edition_and_may_be_damaged(tmp_path
     assert load_rival(progress, "KIWI") is None
 
 
+@pytest.mark.soak
 async def test_pasted_week_is_taken_on_and_skipping_stops_at_the_page_and_then_at_dawn(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         player.app.post_message(CodePasted(f"Ada: {shared_text()}"))

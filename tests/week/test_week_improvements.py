@@ -24,7 +24,7 @@ def test_improvement_makes_the_same_play_cheaper(name, trouble, way, monkeypatch
     assert played(Week("A", owned=[name]), way).cost.damage + 5 < plainly(trouble, way).cost.damage
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("kit", "trouble"), [("circuit", "cable"), ("rollback", "query"), ("rollback", "rollout"), ("hands", "freeze")]
 )
@@ -58,7 +58,7 @@ def test_improvement_that_is_not_on_offer_is_rejected():
         Week("A").begin_night("robot")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_improvement_is_credited_with_the_night_it_saved(monkeypatch):
     only(monkeypatch, "door", "door", "cable")
     monkeypatch.setattr(lifecycle, "morning_offers", lambda *_: ("cable", "watchdog"))

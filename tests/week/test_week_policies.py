@@ -34,7 +34,7 @@ def test_searching_policy_wins_a_week_that_simple_policies_lose():
     assert [play_week(Week("VIJE7"), load_policy(name)).won for name in weeks.SHIPPED_POLICIES] == [False, False, True]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_policy_plays_alike_in_chinese():
     english = play_week(Week("KIWI"), load_policy("serve"))
     with using_language("zh_CN"):
@@ -52,7 +52,7 @@ def test_a_policy_finds_the_slow_region_in_the_page(monkeypatch):
     assert [record.move.text for record in week.session.operator.records] == [week.tonight.aim.fill("drain {sick}")]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_custom_policy_plays_and_its_output_stays_out_of_the_json(tmp_path, capsys):
     (tmp_path / "mine.py").write_text("def page(desk):\n    print(desk.page)\n    desk.move('promote n3')\n")
     assert run(["week", "--seed", "kiwi", "--policy", str(tmp_path / "mine.py"), "--json"]) == 0

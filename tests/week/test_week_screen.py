@@ -61,7 +61,7 @@ def a_week_of(tmp_path, name, nights):
     weeks.save_record(Progress(tmp_path), WeekRecord(name).updated_from(week))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("nights", [2, pytest.param(7, marks=pytest.mark.soak)])
 def test_week_played_on_screen_matches_its_verified_code(nights, tmp_path):
     async def play():
@@ -131,7 +131,7 @@ async def test_a_restart_is_offered_with_the_time_that_dusk_announced(tmp_path, 
         assert tr("game.price", price="◆◆", seconds=14) in player.text
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_skipping_stops_at_a_probes_finding(tmp_path, monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2027, 1, 2))
     a_week_of(tmp_path, "2026-12-28", 2)
@@ -185,7 +185,7 @@ async def test_dawn_shows_no_par_until_the_runbook_has_had_its_chance_to_raise_i
         await player.until(lambda: tr("week.cost", uptime=113, truth=34) in player.text)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_dawn_names_the_main_causes_on_the_smallest_screen(tmp_path, monkeypatch):
     save_monday_failover(tmp_path, monkeypatch)
     async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
@@ -337,7 +337,7 @@ def test_stale_window_continues_from_the_progress_of_another_window(tmp_path):
     assert len(weeks.load_record(Progress(tmp_path), "KIWI").nights) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_coffee_replays_one_night_once(tmp_path):
     a_week_of(tmp_path, "KIWI", 1)
 
@@ -362,7 +362,7 @@ def test_coffee_replays_one_night_once(tmp_path):
     assert (record.coffee, record.marks) == (0, weeks.WON_MARK)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_dated_week_waits_for_tomorrow_and_practice_keeps_the_first_attempt(tmp_path, monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 21))
     a_week_of(tmp_path, "2026-12-21", 1)
@@ -381,7 +381,7 @@ def test_dated_week_waits_for_tomorrow_and_practice_keeps_the_first_attempt(tmp_
     assert weeks.load_record(Progress(tmp_path), "2026-12-21", practice=True).marks == weeks.WON_MARK
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_link_and_pasted_code_open_their_week(tmp_path):
     a_week_of(tmp_path / "theirs", "MANGO", 1)
     code = weeks.encode_week(weeks.load_record(Progress(tmp_path / "theirs"), "MANGO"))

@@ -270,7 +270,7 @@ def test_a_bad_link_is_named_with_both_effects_since_either_may_do_the_harm(effe
     assert main_view(level).cause == "messages delayed and lost between A and B at 0:04"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_weights_are_stated_with_the_limit_and_counted_in_the_items():
     level = find_level("r-plus-w")
     run = run_level(level, strategy="two-and-two", seed="MANGO", traced=False)
@@ -279,7 +279,7 @@ def test_weights_are_stated_with_the_limit_and_counted_in_the_items():
     assert account_of(run, events=0).total(Meter.UPTIME) == sum(3 if op.f == "write" else 1 for op in failed)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_wiped_disks_are_blamed_instead_of_the_partition_or_an_idle_move():
     moves = ["10.2s tune cart.gossip 1s"]
     items = items_of("the-long-night", strategy="cart=crdt,bank=escrow", seed="MANGO", moves=moves)
@@ -290,14 +290,14 @@ def test_wiped_disks_are_blamed_instead_of_the_partition_or_an_idle_move():
     assert not describe_theorem(items)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_slow_links_are_blamed_instead_of_an_old_route():
     moves = ["9.1s route ap n4", "9.1s reads n4 stale", "24.1s route eu n2", "24.1s transfer n2"]
     main, *_ = items_of("speed-of-light", strategy="raft", seed="MANGO", moves=moves)
     assert [(cause.fault.word, cause.at_us) for cause in main.item.causes] == [("link", 46_000_000)]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_clock_jump_is_among_the_first_items():
     items = items_of("tomorrows-writes", seed="MANGO", moves=["4.6s clock n1"])
     assert "bad clock on n1 at 0:22" in [view.cause for view in items[:2]]

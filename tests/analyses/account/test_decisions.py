@@ -102,17 +102,20 @@ def test_a_refund_that_another_region_would_have_taken_is_still_the_price_of_the
     assert (refunds.item.count, refunds.cause) == (10, price_of("refund 10", "0:16"))
 
 
+@pytest.mark.soak
 def test_a_missing_thaw_is_blamed_for_the_seats_that_it_would_have_freed_and_not_for_the_refunds():
     views = items("volunteers-wanted", "22s freeze n1", "39s refund 115", strategy="crdt")
     assert of_kind(views, "refund").cause == price_of("refund 115", "0:39")
     assert of_kind(views, "no-seat").cause == tr("account.left-on", move="freeze n1")
 
 
+@pytest.mark.soak
 def test_a_large_refund_does_not_hide_the_missing_thaw():
     main = items("volunteers-wanted", "22s freeze n1", "33s refund 250", strategy="crdt")[0]
     assert (main.item.count, main.cause) == (353, tr("account.left-on", move="freeze n1"))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("level", "move", "strategy", "seconds"),
     [(BACKED_UP, "10s promote n2", "", (3, 8, 10)), ("keep-the-receipt", "9s promote n3", "async", (4, 6, 9))],
@@ -127,6 +130,7 @@ def test_a_loss_names_the_wipe_and_the_promotion_that_back_each_other_up(level, 
     assert not set("+()") & set(loss.cause)
 
 
+@pytest.mark.soak
 def test_causes_that_are_not_enough_say_so_if_the_budget_ends_before_the_rest_is_found():
     text = BACKED_UP.replace("moves:", "  - {at: 17s, clock: n2, jump: 1ms}\nmoves:")
     run = run_level(load_text(text), moves=["10s promote n2"], traced=False)
@@ -139,13 +143,14 @@ def test_causes_that_are_not_enough_say_so_if_the_budget_ends_before_the_rest_is
         assert not view.item.needs_partition
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_main_items_causes_are_checked_before_smaller_harms_use_up_the_budget():
     main = items("r-plus-w", "18.8s drain n2", strategy="two-and-two", seed="J2")[0]
     assert cause_seconds(main) == [3]
     assert main.item.needs_more
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("level", "moves", "count", "at", "seconds"),
     [
@@ -166,6 +171,7 @@ def test_a_replay_within_the_time_to_react_is_not_late():
     assert of_kind(views, "lost-seat").item.omission is None
 
 
+@pytest.mark.soak
 def test_a_node_that_was_never_put_back_is_blamed_for_the_overload_of_a_chain():
     moves = "11.2s probe n2", "12.2s reconfigure n1 n3 n4", "12.2s route b n3", "30.1s route b n1"
     run = run_level(find_level("chain-gang"), moves=moves, strategy="craq", seed="ABC", traced=False)
@@ -226,6 +232,7 @@ def test_an_overloaded_node_is_the_reason():
     assert main.item.reason.obstacle.troubles == (("n1", "backlog"),)
 
 
+@pytest.mark.soak
 def test_the_failover_connects_a_cut_that_is_over_with_the_harm_after_it():
     run = run_level(find_level("43-seconds"), moves=["14.3s tune failover-scope off"], traced=False)
     distant, cut_off = views_of(run)[:2]
@@ -244,6 +251,7 @@ def test_elections_that_fail_at_other_times_without_a_move_are_not_put_down_to_i
     assert not views[0].item.needs_partition
 
 
+@pytest.mark.soak
 def test_a_request_that_was_turned_away_by_an_overloaded_node_is_not_explained_by_a_missing_primary():
     knobs = {"place": "port:3 city:2 hills:2"}
     run = run_level(find_level("aftershocks"), strategy="primary-backup", knobs=knobs, traced=False)
@@ -292,6 +300,7 @@ score: {uptime: 60%, correctness: 99%, prices: {double-execution: 12}}
 """
 
 
+@pytest.mark.soak
 def test_each_nap_that_outlasts_a_short_lease_causes_its_own_double_execution():
     wrong = [view for view in items(THREE_NAPS, "2s tune ttl 1s") if view.is_wrong_answer]
     assert [cause_seconds(view) for view in wrong] == [[2, 6], [2, 14], [2, 22]]

@@ -80,6 +80,7 @@ def test_a_quorum_that_needs_a_slow_machine_is_named(strategy):
     assert main.why.endswith("healthy, but a quorum of 3 needed a slow replica (n3 or n4).")
 
 
+@pytest.mark.soak
 def test_an_item_with_two_reasons_counts_both():
     main, *_ = checked_views(find_level("storm-warning"), strategy="r3-w3", seed="OAK", knobs={"place": "3-1-1"})
     assert main.why.startswith("For 66 of them: The requests went to n1, n2 and n3")
@@ -111,11 +112,13 @@ def test_a_run_that_stopped_during_a_brief_outage_is_no_missing_promotion():
     assert main.item.failover is None
 
 
+@pytest.mark.soak
 def test_requests_that_met_no_leader_do_not_hide_the_distant_one():
     main, *_ = checked_views(find_level("rolling-blackouts"), strategy="raft", seed="S803", knobs={"place": "2-0-2-1"})
     assert main.why.startswith("The leader was in BAY, 100 ms from CAPE. A majority needed GLEN, 60 ms from BAY.")
 
 
+@pytest.mark.soak
 def test_one_promotion_wins_a_lost_design():
     knobs = {"place": "1-2-1-1", "primary": "mesa"}
     level = find_level("rolling-blackouts")
@@ -123,6 +126,7 @@ def test_one_promotion_wins_a_lost_design():
     assert main.failover.endswith("at 0:28 would have won the shift.")
 
 
+@pytest.mark.soak
 def test_the_items_left_out_do_not_outweigh_the_first_unexplained():
     views = checked_views(find_level("rolling-blackouts"), strategy="raft", knobs={"place": "2-1-0-2", "leader": "bay"})
     shown = leading_items(views)
@@ -136,6 +140,7 @@ def check_sums(account, night, report):
     report.add("sums", "", adds_up(account, night))
 
 
+@pytest.mark.soak
 def test_a_refund_is_filed_under_its_buyer():
     moves = "7s promote n3", "21s reconcile all replay", "24s refund 40"
     views = checked_views(find_level("closing-night"), *moves, check=check_sums, seed="NETE5")

@@ -61,7 +61,7 @@ def test_every_choice_of_three_crashes_among_four_is_named_once():
     assert main.cause == "any 3 of n2 down at 0:02, n3 down at 0:02, n4 down at 0:02 and n5 down at 0:02"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", ["WAVE", "JOWA8"])
 def test_the_leaders_half_fails_only_because_the_fifth_node_is_lost_too(seed):
     causes = {view.item.regions[0]: view.cause for view in items_of("man-overboard", strategy="raft", seed=seed)[:3]}

@@ -44,7 +44,7 @@ def test_no_replay_is_missed_if_the_cut_outlasts_the_shift():
     assert (view.item.count, cause_seconds(view)) == (run.result.ledger.lost, [1, 2])
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_what_a_replay_could_not_save_is_not_put_down_to_a_missing_one():
     _, run, view = play("2s promote n2", "9.5s reconcile all replay", text=FUND.replace("9000", "4000"))
     assert run.result.ledger.lost
@@ -103,7 +103,7 @@ def test_an_unrelated_fault_does_not_hide_a_missed_replay(fault):
     assert main_view(level, "2s promote n2").cause == tr("account.not-reconciled")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_freeze_after_the_heal_is_an_item_that_equals_what_a_thaw_saves():
     level = find_level("two-box-offices")
     price, left_on, *_ = items_of(level, seed="SARO2", moves=BOX_OFFICE_MOVES)
@@ -128,7 +128,7 @@ def test_move_is_not_left_on_after_a_fault_that_it_did_not_answer():
     assert main.cause.startswith("the price of")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_seats_that_a_replay_would_have_saved_are_not_said_to_be_sold_twice():
     unreconciled, resold, *_ = items_of("two-box-offices", moves=["5s promote n2"])
     assert unreconciled.item.omission

@@ -71,6 +71,7 @@ def test_the_narrowest_budget_is_that_of_any_product(result):
     assert evidence.left == -99
 
 
+@pytest.mark.soak
 def test_the_text_says_how_much_its_omitted_items_hold(capsys):
     moves = ["9s promote n3"]
     omitted = capgame.run("keep-the-receipt", strategy="async", moves=moves).account()[3:]
@@ -85,6 +86,7 @@ def test_the_results_timeline_has_the_harm_of_every_product(result):
     assert sum(row.totals.wrong for row in rows) == 13 + 20
 
 
+@pytest.mark.soak
 def test_diff_says_how_much_its_omitted_items_hold(tmp_path, capsys):
     for name, moves in (("a", ["9s promote n3"]), ("b", [])):
         capgame.run("keep-the-receipt", strategy="async", moves=moves).save_replay(tmp_path / name)

@@ -31,7 +31,7 @@ def test_synchronous_primary_waits_for_the_node_that_is_gone():
     assert main.cause.endswith("each was enough")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_exhausted_share_counts_the_seats_left_elsewhere():
     items = items_of("rain-or-shine", strategy="escrow", seed="TAMA5")
     assert "540 seats unsold elsewhere" in items[0].why

@@ -67,13 +67,13 @@ def test_snapshots_change_no_account_and_leave_no_process(run, monkeypatch, even
             os.kill(snapshot.pid, 0)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_refused_move_stays_out_of_the_reruns(run):
     assert [move.done for move in run.result.moves] == [True, False]
     assert account_of(run) == account_of(replace(CHOICES, moves=CHOICES.moves[:1]).run(LEVEL))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_steps_give_the_same_account_even_between_those_of_another_run(run):
     steps = account_for_result(PlannedRun(LEVEL, CHOICES), None)
     other = account_for_result(PlannedRun(LEVEL, RunChoices("raft", "FIG")), None)
@@ -105,7 +105,7 @@ def test_a_stopped_run_is_accounted_for_as_far_as_it_went():
     assert [cause.at_us for cause in item.causes] == [3_000_000]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_causes_are_found_although_a_hook_of_the_strategy_raises(run, monkeypatch, capsys):
     expected = [item.causes for item in account_of(run).items]
     monkeypatch.setattr(run.config.strategy, "leader_word", lambda: 1 / 0)
@@ -114,7 +114,7 @@ def test_causes_are_found_although_a_hook_of_the_strategy_raises(run, monkeypatc
     assert "ZeroDivisionError" in capsys.readouterr().err
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.skipif(not PLATFORM_CAN_FORK, reason="needs fork")
 def test_strategy_that_writes_to_an_open_file_gets_the_same_account(run, monkeypatch, tmp_path):
     expected = account_of(run)
@@ -159,7 +159,7 @@ def test_broken_contract_does_not_leave_the_other_meter_unmeasured():
     assert all(view.item.basis is not Basis.UNKNOWN for view in items_of("keep-the-receipt", strategy="async"))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_budget_of_about_one_rerun_goes_to_the_node_that_was_in_the_way():
     run = run_level(find_level("the-undead-leader"), strategy="raft", seed="OWL")
     main = account_of(run).items[0]

@@ -46,7 +46,7 @@ def test_theorem_sentence_matches_the_run(level, offer, moves, sentence):
     assert theorem(small(**level), offer, *moves) == sentence
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_failures_outside_the_partition_are_not_blamed_on_the_theorem():
     for offer in ("semi-sync", "sync"):
         assert not theorem(find_level("keep-the-receipt"), offer, "page 1 + 1s promote n2")

@@ -24,7 +24,7 @@ def failovers(faults, knobs="failover: manual", keys="2"):
     return three_regions(strategy, f"kind: register, keys: {keys}, reads: 50%", faults)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_dead_primary_that_reboots_after_the_shift_explains_no_stale_read():
     knobs = {"place": "bay:2 mesa:3 glen:0 cape:0", "primary": "bay"}
     views = checked_views(find_level("rolling-blackouts"), "25.1s promote n3", strategy="primary-backup", knobs=knobs)
@@ -102,7 +102,7 @@ def test_the_fault_in_force_is_named_before_those_that_had_healed():
     assert view.cause.startswith("EU-WEST-1 down at 0:50, plus ")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_other_failures_of_a_calm_night_do_not_put_an_empty_share_down_to_the_strategy():
     moves = ["8s rebalance n2 n1 8400", "8s rebalance n2 n3 7280"]
     (view,) = items_of("any-port", strategy="escrow", seed="WOTI7", moves=moves)
@@ -111,7 +111,7 @@ def test_other_failures_of_a_calm_night_do_not_put_an_empty_share_down_to_the_st
     assert view.item.reason.node == "n3"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_leader_that_steps_down_after_a_refusal_is_not_said_to_have_been_missing():
     level = find_level("speed-of-light")
     play = next(play for play in level.plays if play.name == "reference")

@@ -30,7 +30,7 @@ def lint(text):
     return lint_level(load_text(text), InlinePool(), OutcomeCache(None))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_move_before_any_page_needs_a_forecast_and_findings_come_first():
     assert lint(ANNOUNCED).clean
     lines = list(report_lines(lint(ANNOUNCED.replace("{faults: range,", "{from: page 1, faults: range,"))))

@@ -55,7 +55,7 @@ def findings(tmp_path_factory):
         yield lambda *changes: lint_level(changed(*changes), pool, remembered).findings
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_choice_level_may_give_three_stars_without_a_move(findings):
     assert findings() == ()
     assert "stars" in {finding.rule for finding in findings(("lesson: {choice: on}\n", ""))}

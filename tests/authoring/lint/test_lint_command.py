@@ -77,7 +77,7 @@ def test_fast_lint_reports_schema_errors_without_running(tmp_path: Path, capsys:
     assert places == [f"{tmp_path / 'three.yaml'}:5:5", f"{tmp_path / 'two.yaml'}:7:6"]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_shipped_levels_have_no_schema_findings(capsys: pytest.CaptureFixture[str]) -> None:
     """Without a path, all are linted. An id works too."""
     assert run(["lint", "--fast"]) == 0

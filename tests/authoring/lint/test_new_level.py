@@ -14,7 +14,7 @@ from capgame.render.text import text_width
 from tests.support.command import capgame
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_new_level_passes_the_lint(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = str(tmp_path / "my-level.yaml")
     assert run(["new", path]) == 0

@@ -46,6 +46,7 @@ def search_on_stdin(text):
     return capgame("frontier", "-", "--search", "--runs=20", "--seeds=1", "--jobs=1", given=text).stdout
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "offers", ["[raft]", pytest.param("{mine: {is: raft, election-timeout: 2s}}", marks=pytest.mark.soak)]
 )
@@ -64,12 +65,14 @@ def test_a_named_leader_and_the_advised_uptime_give_a_win(offers):
     assert run_level(load_file(FILE)).result.won
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("plan", ["{place: on}", pytest.param("{knobs: [leader]}", marks=pytest.mark.soak)])
 def test_no_leader_is_advised_if_the_player_chooses_it(plan):
     done = search(f"{LIBRARY.replace('90%', '99%')}plan: {plan}\n", "--write", runs=1)
     assert "To name a leader" not in unwrapped(done.stdout + done.stderr)
 
 
+@pytest.mark.soak
 def test_the_advised_verb_wins_under_the_authors_promise():
     output = search(FERRY, "--write").stdout
     text = follow(FERRY, output, "To give the player a move")
@@ -79,17 +82,20 @@ def test_the_advised_verb_wins_under_the_authors_promise():
     assert load_file(FILE).score.uptime_ppm == 800_000
 
 
+@pytest.mark.soak
 def test_the_advised_promise_is_spelled_as_in_the_level():
     text = follow(FERRY, search(FERRY, "--write").stdout, "To let")
     assert search(text, "--write").stdout.startswith("Winnable")
 
 
+@pytest.mark.soak
 def test_only_the_broken_contract_is_advised_away():
     text = follow(LOST_ADDS, search(LOST_ADDS, "--write").stdout, "To let")
     assert load_text(text).score.contracts == ("no-split-brain",)
     assert search(text, "--write").stdout.startswith("Winnable")
 
 
+@pytest.mark.soak
 def test_the_advised_verb_removes_the_finding_on_three_stars_without_a_move():
     text = FERRY.replace("80%", "30%")
     first = search(text, "--write")
@@ -98,6 +104,7 @@ def test_the_advised_verb_removes_the_finding_on_three_stars_without_a_move():
     assert "left alone: won" not in second.stdout
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("moves", ["", "moves: {allow: [clock]}\n"], ids=["nothing to vary", "idle is as good"])
 def test_the_advised_verb_gives_promises_that_separate_play_from_idling(moves):
     output = search_on_stdin(FERRY + moves)
@@ -105,6 +112,7 @@ def test_the_advised_verb_gives_promises_that_separate_play_from_idling(moves):
     assert search_on_stdin(follow(FERRY + moves, output, "To give the player a move")).startswith("Winnable")
 
 
+@pytest.mark.soak
 def test_the_advised_lesson_makes_a_level_about_the_choice_pass_the_lint():
     text = REGISTER.replace("95%", "95%, model: eventual").replace("moves: {allow: [reads]}\n", "")
     first = search(text, "--write")
@@ -124,6 +132,7 @@ strategies: [raft, crdt]
 """
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("seed", "needs_promise"), [pytest.param("OAKS", False, marks=pytest.mark.soak), ("KIWI", True)]
 )
@@ -141,6 +150,7 @@ def test_the_choice_is_advised_although_the_weaker_strategy_wins_on_some_seeds(s
     assert capgame("lint", str(FILE)).returncode == 0
 
 
+@pytest.mark.soak
 def test_the_choice_is_not_advised_if_every_strategy_wins_alike():
     text = BIKES.replace("67%", "30%").replace("[raft, crdt]", "{one: {is: crdt}, other: {is: crdt}}")
     output = unwrapped(search(text, "--write").stdout)
@@ -160,6 +170,7 @@ score: {uptime: 70%}
 """
 
 
+@pytest.mark.soak
 def test_a_play_that_loses_one_seed_is_preferred_to_a_promise_that_allows_any_harm():
     FILE.write_text(SHIRTS, encoding="utf-8")
     output = capgame("frontier", str(FILE), "--search", "--write", "--jobs=1").stdout
@@ -167,6 +178,7 @@ def test_a_play_that_loses_one_seed_is_preferred_to_a_promise_that_allows_any_ha
     assert not run_level(load_file(FILE), strategy="crdt").result.won
 
 
+@pytest.mark.soak
 def test_no_promise_is_made_weak_just_to_let_another_strategy_win():
     offers = "{raft: {leader: london}, crdt: {}, quorum: {}}"
     search(SHIRTS.replace("[raft, crdt]", offers) + "lesson: {choice: on}\n", "--write")
@@ -188,6 +200,7 @@ lesson: {choice: on}
 """
 
 
+@pytest.mark.soak
 def test_a_winner_by_a_lowered_promise_comes_with_the_promises_for_the_other_strategy():
     output = search(QUOTA, "--write").stdout
     assert run_level(load_file(FILE), strategy="crdt").result.won
@@ -205,6 +218,7 @@ score: {{uptime: 75%, correctness: 99%}}
 """
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("uptime", "verdict"), [("75%", "No play that was found"), ("50%", "Winnable with raft")])
 def test_a_strategy_that_loses_to_the_default_model_comes_with_the_model_under_which_it_wins(uptime, verdict):
     output = search(BIRDS.replace("75%", uptime), "--write", runs=20).stdout
@@ -214,6 +228,7 @@ def test_a_strategy_that_loses_to_the_default_model_comes_with_the_model_under_w
     assert [play.strategy for play in load_file(FILE).plays if play.name == "reference"] == ["crdt"]
 
 
+@pytest.mark.soak
 def test_stale_reads_that_hide_another_harm_come_with_the_model_that_leaves_only_that():
     text = LIBRARY.replace("[raft]", "{raft: {leader: n1}, crdt: {}}").replace("90%", "60%")
     output = search(text.replace("seats: 20", "seats: 120"), "--write").stdout
@@ -224,12 +239,14 @@ def test_stale_reads_that_hide_another_harm_come_with_the_model_that_leaves_only
     assert f"That leaves {after['oversold']}." in unwrapped(output)
 
 
+@pytest.mark.soak
 def test_no_other_model_is_advised_if_the_author_chose_one():
     output = search(BIRDS.replace("score: {", "score: {model: invariant, "), "--write", runs=20).stdout
     assert "No play that was found" in output
     assert "eventual" not in output
 
 
+@pytest.mark.soak
 def test_a_lesson_that_the_best_play_does_not_need_is_replaced_by_the_choice():
     text = BIRDS.replace("uptime: 75%", "model: eventual, uptime: 99%") + "lesson: {without: [route]}\n"
     output = search(text, "--write", runs=20).stdout
@@ -238,6 +255,7 @@ def test_a_lesson_that_the_best_play_does_not_need_is_replaced_by_the_choice():
     assert set(re.findall("`(lesson: .*?)`", linted)) == {"lesson: {choice: on}"}
 
 
+@pytest.mark.soak
 def test_the_choice_is_advised_although_another_strategy_wins_with_the_lessons_move():
     text = BIRDS.replace("uptime: 75%", "model: eventual, uptime: 70%").replace("cut: us | eu", "cut: n3 | n1 n2")
     text = text.replace("crdt: {}", "crdt: {}, quorum: {r: 3, w: 3}") + "lesson: {without: [route], choice: on}\n"
@@ -249,6 +267,7 @@ def test_the_choice_is_advised_although_another_strategy_wins_with_the_lessons_m
     assert "have the play claim `stars is 3`" in output
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("correctness", [pytest.param("99%", marks=pytest.mark.soak), "30%"])
 def test_a_win_that_a_weak_model_allows_comes_with_the_score_under_which_it_loses(correctness):
     text = BIRDS.replace("uptime: 75%, correctness: 99%", f"model: eventual, uptime: 70%, correctness: {correctness}")
@@ -260,6 +279,7 @@ def test_a_win_that_a_weak_model_allows_comes_with_the_score_under_which_it_lose
     assert run_level(stricter, strategy="raft", moves=["3s route eu n1"]).result.won
 
 
+@pytest.mark.soak
 def test_strategies_that_only_a_move_lets_win_lose_after_the_advised_edit():
     text = BIRDS.replace("uptime: 75%", "model: eventual, uptime: 70%").replace("cut: us | eu", "cut: n3 | n1 n2")
     output = search(f"{text}lesson: {{choice: on}}\n", "--write", runs=20).stdout
@@ -278,6 +298,7 @@ def test_the_lint_shows_the_errors_at_which_the_advised_search_would_stop():
     assert output.count("'read' is not an operation of this level's workload — did you mean view?") == 1
 
 
+@pytest.mark.soak
 def test_plays_from_another_level_can_be_deleted_and_searched_again():
     text = f"{FERRY}moves: {{allow: [route]}}\n"
     FILE.write_text(text + "plays: [{name: a, strategy: escrow}, {name: b, moves: [2s freeze n1]}]\n", encoding="utf-8")
@@ -301,6 +322,7 @@ plays: [{name: reference, knobs: {place: "town:3"}}]
 """
 
 
+@pytest.mark.soak
 def test_the_advised_limit_spreads_a_placement_that_had_every_machine_in_one_region():
     output = search(TOWN, "--write").stdout
     assert "every machine in town" in unwrapped(capgame("lint", "--fast", str(FILE)).stdout)
@@ -326,17 +348,20 @@ def test_the_lesson_that_the_lint_suggests_for_a_placement_is_valid():
     assert load_text(f"{text}{lesson[1]}\n").lesson.without == ("plan",)
 
 
+@pytest.mark.soak
 def test_several_edits_are_introduced_as_alternatives():
     output = unwrapped(search(FERRY, "--write").stdout)
     assert output.index("Make one of these edits") < output.index("To give the player") < output.index("To let")
 
 
+@pytest.mark.soak
 def test_the_advised_model_gives_a_win_under_the_authors_correctness():
     text = TICKETS.replace("80%", "80%, correctness: 99%")
     output = search(text, "--write").stdout
     assert search(follow(text, output, "To allow them"), "--write").stdout.startswith("Winnable")
 
 
+@pytest.mark.soak
 def test_the_advised_higher_promise_makes_the_idle_offer_lose():
     text = FERRY.replace("80%", "20%") + "moves: {allow: [route]}\nlesson: {choice: on}\n"
     text = text.replace("{raft: {leader: n1}}", "{raft: {leader: n1}, slow: {is: raft, leader: n3}}")
@@ -347,6 +372,7 @@ def test_the_advised_higher_promise_makes_the_idle_offer_lose():
     assert search(raised, "--write", runs=40).stdout.startswith("Winnable")
 
 
+@pytest.mark.soak
 def test_no_higher_promise_is_advised_if_no_play_would_keep_it():
     output = search(REGISTER.replace("95%", "95%, correctness: 2%"), runs=4).stdout
     assert "promises little" in output
@@ -363,6 +389,7 @@ def test_the_lint_names_the_lesson_that_suits_a_level_without_moves():
     assert capgame("lint", str(FILE)).returncode == 0
 
 
+@pytest.mark.soak
 def test_unmarked_stars_stay_even_if_the_reference_misses_them():
     text = FERRY.replace("80%", "50%, stars: [990, 1000]") + "moves: {allow: [route]}\n"
     output = unwrapped(search(text, "--write", runs=40).stdout)
@@ -370,12 +397,14 @@ def test_unmarked_stars_stay_even_if_the_reference_misses_them():
     assert "fit `stars:" in output
 
 
+@pytest.mark.soak
 def test_renaming_a_reference_that_loses_lets_the_search_write_its_own():
     text = FERRY + "moves: {allow: [route]}\nplays: [{name: reference}]\n"
     assert "Rename or remove yours" in unwrapped(search(text, "--write", runs=40).stdout)
     assert search(text.replace("reference", "lazy"), "--write", runs=40).stdout.startswith("Winnable")
 
 
+@pytest.mark.soak
 def test_the_longer_search_that_is_printed_finds_the_win():
     output = search(FERRY + "moves: {allow: [route]}\n", "--write", runs=1).stdout
     command = re.search("(?m)^  capgame (.*--runs.*)", output)[1]

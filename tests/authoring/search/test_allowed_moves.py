@@ -62,6 +62,7 @@ def marks(seed):
     return [pytest.mark.slow if seed in SAMPLE else pytest.mark.soak, diluted]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", [pytest.param(seed, marks=marks(seed)) for seed in range(60)])
 def test_one_more_allowed_move_leaves_the_best_play_about_as_good(seed):
     fewer, more = generate(seed)

@@ -60,21 +60,21 @@ def read_level(name):
     return Path(__file__).with_name(f"{name}.yaml").read_text().replace(f"id: {name}", "id: seats")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_promise_that_decides_nothing_stays_as_the_author_wrote_it(tmp_path):
     _, pasted = search_and_paste(read_level("lax"))
     assert "correctness: 99%" in pasted
     assert lint_findings(tmp_path, pasted) == {}
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_pasted_proposal_passes_the_lint(tmp_path):
     output, pasted = search_and_paste(read_level("enrolment-day"))
     assert max(map(len, output.splitlines())) <= 80
     assert lint_findings(tmp_path, pasted) == {}
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_search_names_the_rule_that_it_cannot_meet(tmp_path):
     """A slow player's move would come after this shift."""
     output, pasted = search_and_paste(read_level("lax").replace("20s", "13s"))
@@ -110,7 +110,7 @@ def test_a_loss_on_correctness_gets_advice_on_correctness(tmp_path):
     assert "uptime" not in advice
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_trick_that_the_lint_finds_tightens_a_promise():
     """The budget is too small to find either move, so only the author knows the route and only the lint the trick."""
     text = """
@@ -139,7 +139,7 @@ def test_the_simpler_of_two_equal_plays_is_best():
     assert [best_play({two: top, one: score}) for top, score in ((800, 790), (800, 789), (501, 499))] == [one, two, two]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_search_finds_the_best_time_for_a_move():
     level = load_text(LEVEL, "seats.yaml")
     scores = [run_level(level, strategy="crdt", moves=[f"page 1 + {s}s freeze n3"]).result.score for s in range(10)]
@@ -168,7 +168,7 @@ def test_reported_results_equal_ordinary_runs_of_the_plays():
             assert Promises.of_level(level).score(night) == result.score
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_search_keeps_its_budget_and_does_not_depend_on_the_workers():
     with ProcessPool(2) as pool:
         parallel = search_frontier(load_text(LEVEL, "seats.yaml"), pool, budget=40, seed_count=2)
@@ -176,7 +176,7 @@ def test_the_search_keeps_its_budget_and_does_not_depend_on_the_workers():
     assert parallel.runs == 40
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_printed_keys_make_a_level_whose_claims_hold(tmp_path):
     svg = tmp_path / "chart.svg"
     done = capgame("frontier", "-", "--search", "--runs=30", "--seeds=2", "--jobs=1", f"--svg={svg}", given=LEVEL)
@@ -280,7 +280,7 @@ lesson: {choice: on}
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_choice_lets_an_idle_offer_win_if_good_play_could_otherwise_only_scrape_through():
     result = search_frontier(load_text(ATM, "atm.yaml"), InlinePool(), budget=10, seed_count=3)
     assert result.targets.stars[1] >= 700

@@ -75,7 +75,7 @@ lesson: {{choice: on}}
 """
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.usefixtures("few_promises")
 def test_the_search_advises_no_weaker_model_for_a_strategy_that_breaks_its_contract_anyway():
     assert "model: eventual" not in unwrapped(search(BANK).stdout)

@@ -74,7 +74,7 @@ def test_recovery_waits_for_the_longest_cut_but_is_compared_at_tonights_heal():
     assert [parse_timed_move(move).at for move in prompt.moves] == [3_000_000, 2_500_000 + cut.for_us]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_search_finds_moves_that_are_useless_alone_and_allows_no_loss_for_them():
     level = load_text(CARTS)
     known = run_level(level, moves=["3s promote n2", "21s reconcile all replay"]).result

@@ -54,7 +54,7 @@ def test_a_move_that_only_another_night_needs_stays():
     assert Pruner(level, Runner(level), [early, late]).prune([play])[play] == play
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.usefixtures("in_empty_folder", "few_promises")
 def test_every_written_move_changes_the_result_even_if_an_earlier_search_padded_the_play():
     search(f"{VACCINES}plays:\n- {{name: reference, moves: {list(PADDED)}}}  # found by --search\n", "--write", runs=60)

@@ -59,7 +59,7 @@ def test_an_error_that_stale_plays_hide_is_reported_at_its_own_line():
         load_without_found_scripts(text)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_one_search_replaces_the_templates_invalid_plays_and_promises_but_not_the_authors_play():
     mine = "  - {name: mine, strategy: raft}\n"
     done = search(SMALL_TEMPLATE.replace("\nplays:\n", f"\nplays:\n{mine}"), "--write", runs=30)

@@ -23,7 +23,7 @@ def test_the_games_own_modules_are_not_taken_for_a_users():
     assert [path for path in saved_runs._imported_user_modules() if path.is_relative_to(package)] == []
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.usefixtures("few_promises")
 def test_the_printed_command_writes_what_was_shown_without_repeating_a_trial(monkeypatch):
     shown = search(REGISTER, "--seed=OWL").stdout
@@ -44,7 +44,7 @@ def test_no_run_is_reused_after_an_edit_that_changes_results(old, new):
     assert "Reused" not in search(TICKETS.replace(old, new), "--write").stdout
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("edited", "use"),
     [
@@ -73,7 +73,7 @@ def test_no_run_is_reused_after_an_edit_of_a_strategy_in_the_root_of_its_venv(ed
     assert not is_reused()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("is_writable", [True, False])
 @pytest.mark.usefixtures("few_promises")
 def test_a_damaged_or_unwritable_cache_changes_nothing(is_writable):

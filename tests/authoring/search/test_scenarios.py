@@ -80,7 +80,7 @@ def best_by_searching(level):
     return best, runner.runs
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_search_finds_the_best_design_of_a_small_drill_with_fewer_runs_than_trying_all():
     level = load_text(PLACED.replace("[majority]", "{majority: {}, raft: {leader: east}}") + ANY_REGION + DRILL)
     expected, all_runs = best_by_trying_all(level)
@@ -125,7 +125,7 @@ def test_other_promises_can_make_another_scenario_the_worst():
     assert Promises(0.2, 0.9375).score(outcome) == round(2000 / (1 + 2**0.8))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("keys", [ANY_REGION, ANY_REGION + DRILL], ids=["night", "drill"])
 def test_the_written_reference_survives_any_region_and_every_play_keeps_its_claims(keys):
     search(PLACED + keys, "--write", runs=60)
@@ -135,7 +135,7 @@ def test_the_written_reference_survives_any_region_and_every_play_keeps_its_clai
     assert all(capgame("run", str(FILE), "--play", play.name).returncode == 0 for play in level.plays)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_drills_move_is_written_for_the_scenario_that_needs_it():
     done = search(FAILOVER, "--write", runs=24)
     (reference,) = (play for play in load_file(FILE).plays if play.name == "reference")
@@ -171,7 +171,7 @@ def test_each_scenarios_run_counts_against_the_budget():
     assert (document["runs"], document["exhausted"]) == (7, False)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_search_that_is_too_short_to_win_says_what_it_left_out_and_how_to_try_more():
     text = PLACED + ANY_REGION + DRILL
     assert json.loads(search(text, "--json", runs=3).stdout)["obstacle"] == "promise-unmet"
@@ -181,7 +181,7 @@ def test_a_search_that_is_too_short_to_win_says_what_it_left_out_and_how_to_try_
     assert re.search(r"capgame frontier mine.yaml --search --runs \d+", output)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("keys", ["", DRILL], ids=["night", "drill"])
 def test_a_dead_region_gets_no_advice_to_restart_it_or_to_promise_nothing(keys):
     text = REGIONS.replace("8s", "20s") + "strategies: {raft: {leader: n1}}\n" + keys
@@ -206,7 +206,7 @@ def test_the_unattended_frontier_of_a_drill_shows_the_worst_scenario():
     assert (row[2], row[-1]) == (str(run_level(load_text(text), cause="e").result.score), "e")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_charts_points_say_their_placement():
     search(PLACED + ANY_REGION + DRILL, "--svg=searched.svg", runs=60)
     capgame("frontier", str(FILE), "--svg=unattended.svg")

@@ -13,7 +13,7 @@ from tests.support.searches import FILE, HOPELESS, REGISTER, TICKETS, search, un
 pytestmark = pytest.mark.usefixtures("in_empty_folder")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_verdict_is_first_and_each_row_is_scored_as_the_written_level_scores_it():
     done = search(REGISTER, "--write")
     assert done.stdout.startswith("Winnable with crdt")
@@ -25,7 +25,7 @@ def test_the_verdict_is_first_and_each_row_is_scored_as_the_written_level_scores
     assert f"`correctness: {level.score.truth_ppm // 10_000}%` promises little" in done.stdout
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("language", ["--lang=en", "--lang=zh"])
 @pytest.mark.usefixtures("few_promises")
 def test_the_output_fits_80_columns(language):
@@ -47,7 +47,7 @@ def test_the_search_counts_in_the_levels_unit():
     assert "seat" not in output
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_search_that_runs_out_without_a_win_prints_a_longer_one():
     output = search(REGISTER.replace("95%", "99%, correctness: 99%").replace(", crdt", ""), "--write", runs=2).stdout
     assert "  capgame frontier mine.yaml --search --write --runs 240 --seeds 1\n" in output

@@ -103,7 +103,7 @@ def test_edited_stars_stay_the_authors_through_later_searches(stars):
     assert owners(with_targets_marked(edited, ())).author == ALL
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_edited_stars_stay_even_if_the_reference_misses_them():
     search(ELECTION, "--write")
     output = search(re.sub(r"stars: \[.*?\]", "stars: [999, 1000]", FILE.read_text()), "--write").stdout
@@ -116,7 +116,7 @@ def test_a_new_playgrounds_promises_are_not_saved_as_the_authors():
     assert owners(text).author == ()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_playground_marks_the_targets_that_it_chooses_but_not_a_promise_that_it_keeps():
     text = ELECTION.replace("90%", "99%, correctness: 98%").replace("med | arts law", "n3 | n1 n2")
     state = PlaygroundState(text, ((5_000_000, parse_immediate_move("route med n1")),))
@@ -130,7 +130,7 @@ def test_a_promise_is_not_loosened_just_so_that_another_offer_wins():
     assert (targets.promises.correctness, targets.winning_offers) == (0.99, ("raft",))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_second_search_gives_the_targets_that_a_first_would_have_given():
     search(ELECTION, "--write")
     assert load_file(FILE).score.truth_ppm < 900_000
@@ -152,7 +152,7 @@ def test_a_marked_uptime_rises_again_when_the_level_allows_it():
     assert owners(FILE.read_text()).search == ("uptime", "stars")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_unmarked_targets_stay_and_are_recomputed_once_they_are_deleted_as_advised():
     targets = ", correctness: 95%, stars: [610, 720]"
     done = search(ELECTION.replace("90%", f"90%, model: eventual{targets}"), "--write")

@@ -82,7 +82,7 @@ def write(path, text, encoding="utf-8", runs=12):
     return capgame("frontier", str(path), "--search", "--write", f"--runs={runs}", "--seeds=2", "--jobs=1")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "promises", "runs"),
     [("lost-increments", (0.85, 0.97), 12), pytest.param("lonely-primary", (0.8, 0.95), 240, marks=pytest.mark.soak)],
@@ -96,7 +96,7 @@ def test_one_write_gives_a_clean_level_with_the_authors_promises(tmp_path, name,
     assert capgame("lint", str(path), "--jobs=1").returncode == 0
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_promise_that_no_play_meets_is_named_and_nothing_is_written(path):
     text = LEVEL.replace(", crdt: {}", "").replace("uptime: 60%", "uptime: 99%")
     done = write(path, text)
@@ -134,7 +134,7 @@ def test_only_a_play_whose_whole_comment_is_the_mark_is_replaced():
     assert [play.name for play in load_text(text).plays] == ["b", "reference"]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("mark", ["", "  # found by --search"])
 def test_a_reference_that_no_longer_works_is_replaced_only_if_it_was_found(path, mark):
     text = (
@@ -187,7 +187,7 @@ def test_a_comment_follows_a_numbered_play_whose_number_changes():
     assert text.endswith(f"plays:\n# why n2\n{line(1, 'n2')}{line(2, 'n3')}")
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_beaten_play_stays_only_if_the_author_has_commented_on_it(path):
     play = "- {{name: frontier {0}, strategy: raft, moves: [{0}s freeze n1]}}  # found by --search\n".format
     write(path, LEVEL.replace("90%", "50%") + f"plays:\n{play(6)}# a common mistake\n{play(7)}")
@@ -219,7 +219,7 @@ def test_the_lint_advises_a_new_search_only_for_a_found_play(path, mark):
     assert ("search again" in " ".join(capgame("lint", str(path), "--jobs=1").stdout.split())) == bool(mark)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_every_hard_link_gets_the_result(path):
     path.touch()
     (other := path.with_name("other.yaml")).hardlink_to(path)
@@ -244,7 +244,7 @@ def test_a_failover_with_nothing_to_replay_is_written_although_it_loses_one_seed
     assert re.search("The reference wins on 4 of 5.*it passes with `uptime", " ".join(done.stdout.split()))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_the_failover_template_passes_the_lint_and_needs_its_repair(path, language):
     assert capgame("new", str(path), "--like", "failover", "--lang", language).returncode == 0
@@ -270,7 +270,7 @@ def test_plays_that_the_playground_saves_are_the_authors():
     assert re.findall(".*#.*", saved) == ["- {name: mine}  # too slow"]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("mark", ["", "  # found by --search"])
 def test_a_play_that_names_a_renamed_node_stops_the_search_only_if_it_is_the_authors(path, mark):
     done = write(path, LEVEL.replace("90%", "50%") + f"plays:\n- {{name: reference, moves: [1s freeze old]}}{mark}\n")

@@ -62,7 +62,7 @@ def visible_texts(element: ElementTree.Element, share: float) -> set[str]:
     return own.union(*(visible_texts(child, share) for child in element))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_the_main_animation_goes_from_the_choice_through_the_partition_to_a_win(tmp_path) -> None:
     script = runpy.run_path(str(ANIMATE))
     animation = ElementTree.fromstring(script["combine_frames"](await script["draw_play"](tmp_path)))

@@ -79,7 +79,7 @@ def test_recording_can_be_read_from_a_pipe(capsys: pytest.CaptureFixture[str]) -
     assert QuotableText(capsys.readouterr().err).startswith("--format: " + quote("errors.is-not", value="'pdf'"))
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("suffix", ["md", "html"])
 def test_report_counts_overdrafts_instead_of_a_share_of_answers(tmp_path, suffix):
     replay, report = str(tmp_path / "r.capreplay"), tmp_path / f"r.{suffix}"

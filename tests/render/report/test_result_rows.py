@@ -36,7 +36,7 @@ def capture(level_id, choices):
     return CapturedRun(choices.run(find_level(level_id)), ())
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("level_id", "choices"), [("overbooked", LATE_FREEZE), ("just-looking", RunChoices("raft", "MIWE8"))]
 )
@@ -53,7 +53,7 @@ async def test_report_has_the_rows_and_plays_of_the_result(level_id, choices):
     assert {play.choices for play in captured.trade_off.others} == {play.choices for play in analysis.trade_off.others}
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 async def test_page_of_a_custom_level_has_the_best_plays_of_the_result():
     level = load_text(new_level_text("my-level", ""), "my level.yaml")
     result, offers = RunChoices("", "PEAR").run(level).result, [offer.name for offer in level.offers]
@@ -68,7 +68,7 @@ async def test_page_of_a_custom_level_has_the_best_plays_of_the_result():
     assert analysis.trade_off.describe(analysis.trade_off.better_play) in unescape(page)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_moves_and_lesson_are_folded_below_three_stars():
     captured = capture("overbooked", LATE_FREEZE)
     best, folded = captured.trade_off.better_play, unescape(chart_and_lesson(captured))

@@ -63,7 +63,7 @@ def test_digest_is_the_same_on_both_kernels_and_for_any_step_size(offer: str) ->
     assert len(digests) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_fault_ends_are_logged_and_faults_without_effect_are_not() -> None:
     session, _ = played("majority", "stepped", 1)
     lines = [line.text for line in logged_lines(session)]

@@ -305,7 +305,7 @@ def test_interpreter_script_path_is_resolved_and_other_arguments_are_not(tmp_pat
     assert maelstrom.resolve_command("node.py", ["echo"])[1:] == ("echo",)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_terminal_run_is_interactive_and_prints_the_verdict_on_exit(tmp_path: Path) -> None:
     from tests.support.terminals import Terminal
 

@@ -80,7 +80,7 @@ def test_background_traffic_is_shrunk_to_a_few_requests() -> None:
         shrunk(failure)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_retry_that_is_applied_twice_is_named_and_survives_shrinking() -> None:
     with loaded(ABD.read_text()) as name:
         small = shrunk(first_failure(name, generate_sparse_case, by_retry=True))
@@ -148,7 +148,7 @@ def test_no_case_has_retries_if_the_plan_excludes_them() -> None:
         assert any(call.args[0].workload.retry for call in run.call_args_list) == retries
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_soak_prints_the_messages_and_both_commands_of_a_saved_case_run(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -12,6 +12,7 @@ FILE = str(Path(__file__).with_name("viewstamped.py"))
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("strategy", "is_safe"), [("vr-old-view", False), ("vr", True)])
 def test_the_first_runs_catch_a_backup_that_obeys_its_old_primary(tmp_path, strategy, is_safe):
     done = capgame(
