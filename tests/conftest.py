@@ -23,7 +23,7 @@ from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 from capgame.strategies.registry import STRATEGIES
 from tests.support import run_guard
 from tests.support.sampling import SHORT_SOAKS
-from tests.support.selection import SOAK_DRAW, SoakDraw, mark_unsampled_cases_slow, soaks_left_out
+from tests.support.selection import SOAK_DRAW, SOAK_DRAW_S, TimeBudget, mark_unsampled_cases_slow, short_run
 
 os.environ["CAPGAME_LANG"] = "en"  # whatever the machine's locale is
 os.environ["TERM"] = "xterm"  # on a terminal with 256 colours, the game would round the theme's
@@ -151,7 +151,7 @@ def _pytester_keeps_imports(request: pytest.FixtureRequest, monkeypatch: pytest.
 
 def pytest_configure(config: pytest.Config) -> None:
     if SOAK_DRAW:
-        config.pluginmanager.register(SoakDraw(SOAK_DRAW))
+        config.pluginmanager.register(TimeBudget(SOAK_DRAW_S))
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -170,9 +170,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     mark_unsampled_cases_slow(items)
     yield  # applies `-m`
     if SHORT_SOAKS:
-        dropped = set(soaks_left_out(items))
-        config.hook.pytest_deselected(items=[item for item in items if item in dropped])
-        items[:] = [item for item in items if item not in dropped]
+        kept = short_run(items, SOAK_DRAW)
+        config.hook.pytest_deselected(items=list(set(items) - set(kept)))
+        items[:] = kept
 
 
 def _mark_named_tests(config: pytest.Config, items: list[pytest.Item]) -> None:

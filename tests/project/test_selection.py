@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from capgame.runtime.cache import user_folder
-from tests.support.selection import SoakDraw, mark_unsampled_cases_slow, soaks_left_out
+from tests.support.selection import TimeBudget, mark_unsampled_cases_slow, short_run
 
 
 @dataclass(eq=False)
@@ -27,9 +27,8 @@ def cases(test, count, *markers):
     return [Case(f"{test}[{index}]", set(markers)) for index in range(count)]
 
 
-def kept_soaks(items):
-    left_out = soaks_left_out(items)
-    return [item.nodeid for item in items if item not in left_out]
+def kept_soaks(items, draw=""):
+    return [item.nodeid for item in short_run(items, draw)]
 
 
 def test_a_sampled_test_keeps_every_fifth_quick_case_and_the_others_become_slow():
@@ -45,31 +44,25 @@ def test_short_soaks_keep_the_first_case_of_each_test_and_all_other_tests():
     assert kept_soaks(items) == ["a[0]", "b[0]", "b[1]", "c"]
 
 
-def drawn(seed, costs_s, budget_s):
-    """Return the names of the tests that a draw runs, if each takes the given time."""
-    draw = SoakDraw(seed, budget_s)
-    names = list(costs_s)
-    draw.pytest_collection_modifyitems(names)
-    run = []
-    for name in names:
+def test_a_draw_is_a_repeatable_order_of_the_first_cases_in_which_any_may_lead():
+    items = [case for number in range(8) for case in cases(f"test{number}", number + 1, "soak")]
+    first_cases = [f"test{number}[0]" for number in range(8)]
+    draws = [kept_soaks(items, f"commit {number}") for number in range(90)]
+    assert draws[0] == kept_soaks(items, "commit 0")
+    assert all(sorted(draw) == first_cases for draw in draws)
+    assert {draw[0] for draw in draws} == set(first_cases)
+
+
+@pytest.mark.parametrize(("cost_s", "budget_s", "started"), [(10, 30, 3), (10, 31, 4), (1, 30, 8), (500, 30, 1)])
+def test_no_soak_starts_once_the_time_is_used_up(cost_s, budget_s, started):
+    budget = TimeBudget(budget_s)
+    count = 0
+    for _ in range(8):
         with suppress(pytest.skip.Exception):
-            draw.pytest_runtest_setup()
-            draw.pytest_runtest_logreport(SimpleNamespace(duration=costs_s[name]))
-            run.append(name)
-    return run
-
-
-def test_a_draw_starts_no_soak_once_its_time_is_used_up():
-    assert len(drawn("commit", dict.fromkeys("abcdefgh", 10), budget_s=30)) == 3
-    assert len(drawn("commit", dict.fromkeys("abcdefgh", 10), budget_s=31)) == 4
-    assert len(drawn("commit", dict.fromkeys("abcdefgh", 1), budget_s=30)) == 8
-
-
-def test_a_draw_is_repeatable_and_different_draws_reach_every_soak():
-    costs_s = dict.fromkeys("abcdefgh", 10) | {"dearer than the budget": 500}
-    draws = [drawn(f"commit {number}", costs_s, budget_s=20) for number in range(40)]
-    assert draws[0] == drawn("commit 0", costs_s, budget_s=20)
-    assert {name for draw in draws for name in draw} == set(costs_s)
+            budget.pytest_runtest_setup()
+            budget.pytest_runtest_logreport(SimpleNamespace(duration=cost_s))
+            count += 1
+    assert count == started
 
 
 def test_the_game_caches_nothing_in_the_users_folder():

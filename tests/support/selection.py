@@ -24,26 +24,24 @@ def mark_unsampled_cases_slow(items: Iterable[pytest.Item]) -> None:
                 case.add_marker("slow")
 
 
-def soaks_left_out(items: Sequence[pytest.Item]) -> list[pytest.Item]:
-    """Return the soak cases that a short run omits: all but the first of each test."""
+def short_run(items: Sequence[pytest.Item], draw: str = "") -> list[pytest.Item]:
+    """Return the items with only the first case of each soak test. A `draw` seeds another order for them."""
     soaks = [item for item in items if item.get_closest_marker("soak")]
-    kept = {cases[0] for cases in _cases_by_test(soaks).values()}
-    return [item for item in soaks if item not in kept]
+    left_out = {case for cases in _cases_by_test(soaks).values() for case in cases[1:]}
+    kept = [item for item in items if item not in left_out]
+    if draw:
+        Random(draw).shuffle(kept)
+    return kept
 
 
-class SoakDraw:
-    """A plugin that runs the tests in an order that `seed` decides, and skips the rest when the time is used up.
+class TimeBudget:
+    """A plugin that skips the remaining tests once the earlier ones have used up the time.
 
     Some soaks take a hundred times as long as others, so a fixed number of them has no predictable cost.
     """
 
-    def __init__(self, seed: str, budget_s: float = SOAK_DRAW_S) -> None:
-        self._seed = seed
+    def __init__(self, budget_s: float) -> None:
         self._left_s = budget_s
-
-    @pytest.hookimpl(trylast=True)
-    def pytest_collection_modifyitems(self, items: list[pytest.Item]) -> None:
-        Random(self._seed).shuffle(items)
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_setup(self) -> None:
