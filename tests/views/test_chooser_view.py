@@ -273,7 +273,7 @@ def test_a_third_party_strategy_is_described_by_its_own_declarations(monkeypatch
         assert verbatim("Any copy may be read.") in page(level, size, {"": "mine"})
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 def test_every_system_on_a_card_is_in_the_docs():
     sources = (Path(capgame.__file__).parents[1] / "docs" / "strategies.md").read_text(encoding="utf-8")
     for level in LEVELS:

@@ -61,7 +61,7 @@ def test_week_code_with_an_inflated_score_is_rejected():
         weeks.replay_week_code(weeks.encode_week(replace(record, score=record.score + 1)))
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 @pytest.mark.parametrize(("edition", "name"), [(1, "KIWI/1"), (2, "KIWI")])
 def test_released_week_verifies_and_resumes(edition, name, tmp_path):
     assert run(["replay", str(RELEASED / f"week-{edition}.txt")]) == 0
@@ -101,7 +101,7 @@ def test_released_chinese_share_text_verifies():
     assert run(["replay", str(RELEASED / "week-1.zh.txt")]) == 0
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 def test_released_weeks_are_all_verified_and_ranked(capsys):
     assert run(["rank", str(RELEASED / "week-1-chat.txt"), "--json", "--jobs", "1"]) == 0
     rows = json.loads(capsys.readouterr().out)["weeks"]
