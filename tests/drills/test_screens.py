@@ -174,6 +174,24 @@ def test_a_drills_par_counts_the_moves_of_all_scenarios(text, par):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("price", "shown"), [(0, 0), (1, 3)])
+def test_the_timeline_shows_a_refund_only_if_it_has_a_price(price, shown):
+    level = level_of(f"""
+capgame: 1
+id: three-regions
+cluster: {{regions: {{hall: {{nodes: n1, clients: 4/s}}}}}}
+strategies: [crdt]
+workload: {{kind: tickets, seats: 100, reserve: 100%}}
+duration: 8s
+moves: {{allow: [refund]}}
+score: {{uptime: 50%, correctness: 50%, model: eventual, prices: {{refund: {price}}}}}
+""")
+    result = run_level(level, moves=["4s refund 3"]).result
+    assert result.counts["refund"] == 3
+    assert sum(len(times.wrong) for times in result.outcomes.values()) == shown
+
+
+@pytest.mark.slow
 def test_the_timeline_leaves_out_the_wrong_answers_that_a_level_makes_free():
     knobs = ("place", "1-2-2"), ("r", "2"), ("w", "3")
     result = RunChoices("quorum", knobs=knobs, cause="isle-cable").run(find_level("second-opinion")).result

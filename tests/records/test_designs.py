@@ -3,6 +3,7 @@
 import json
 from copy import deepcopy
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 
@@ -11,6 +12,7 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.records.designs import DESIGNS_KEY, KeptMove, SavedDesign, add_design, best_design, read_designs
 from capgame.records.progress import Progress
+from capgame.records.runbook import design_of
 from capgame.records.save_entries import RECENT_RUNS_MAX
 from capgame.records.save_merge import merge_saves
 from tests.support.drills import NAMED_CAUSES, level_of
@@ -35,7 +37,11 @@ def test_the_best_design_outlasts_the_five_latest():
 
 
 def test_of_two_losses_with_the_capped_score_the_nearer_miss_is_the_best():
-    nearer, further = replace(design(1, 499), points=1400), replace(design(2, 499), points=1300)
+    def loss(offer, uptime_points):
+        result = make_result(offer=offer, score=499, stars=0, uptime={"points": uptime_points})
+        return design_of(SimpleNamespace(result=result, plan_knobs={}), ())
+
+    nearer, further = loss("raft", 400), loss("crdt", 300)
     assert best_design(read_designs(entry_with(nearer, further))) == nearer
 
 
