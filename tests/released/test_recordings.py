@@ -451,3 +451,18 @@ def test_released_save_keeps_the_placement_of_its_best_run():
     campaign = Campaign(find_level("moving-day"), Progress(Path(__file__).parent / "80af6014" / "save"))
     _, result = replay_best_run(campaign.best_run, campaign.level)
     assert (result.score, result.knobs["place"]) == (720, "west:1 mid:0 east:2")
+
+
+@pytest.mark.slow
+def test_released_save_keeps_a_drills_designs_and_their_runbooks():
+    drill = find_level("launch-day")
+    progress = Progress(Path(__file__).parent / "9c019404" / "save")
+    designs = progress.designs("launch-day")
+    assert [(dict(design.knobs)["place"], len(design.runbook), design.stars) for design in designs] == [
+        ("asia:0 west:0 east:5 eu:0", 0, 0),
+        ("asia:1 west:0 east:4 eu:0", 5, 3),
+        ("asia:1 west:1 east:3 eu:0", 5, 0),
+    ]
+    _, result = replay_best_run(Campaign(drill, progress).best_run, drill)
+    assert (result.score, len(result.scenarios)) == (791, 7)
+    assert list(result.runbook) == [move.written for move in designs[1].runbook]
