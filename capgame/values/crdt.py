@@ -16,6 +16,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterable
+from itertools import filterfalse
 from operator import itemgetter
 from typing import Any, NamedTuple
 
@@ -118,13 +119,16 @@ class DotStore(NamedTuple):
     def _join_full_state(self, other: DotStore) -> tuple[tuple[Dot, Any], ...]:
         """Return the entries after joining a full state."""
         local, remote = dict(self.entries), dict(other.entries)
-        kept = [dot for dot in local if dot in remote] + other.context.unseen(
-            [dot for dot in local if dot not in remote]
-        )
-        new = self.context.unseen([dot for dot in remote if dot not in local])
-        if not new and len(kept) == len(local):
+        only_local = list(filterfalse(remote.__contains__, local))
+        kept = other.context.unseen(only_local)
+        new = self.context.unseen(filterfalse(local.__contains__, remote))
+        if not new and kept == only_local:
             return self.entries
-        return tuple(sorted([(dot, local[dot]) for dot in kept] + [(dot, remote[dot]) for dot in new]))
+        for dot in filterfalse(set(kept).__contains__, only_local):
+            del local[dot]
+        for dot in new:
+            local[dot] = remote[dot]
+        return tuple(sorted(local.items()))
 
     def _join_delta(self, delta: DotStore) -> tuple[tuple[Dot, Any], ...]:
         """Return the entries after joining a delta. Only the few dots that the delta mentions are examined."""

@@ -48,3 +48,19 @@ def test_merging_a_batch_equals_merging_its_deltas_one_by_one() -> None:
     assert one.stock("k0") == other.stock("k0") == lab.node("n1").stocks.stock("k0")
     assert one.sales("k0").tickets == other.sales("k0").tickets
     assert len(deltas) == 18
+
+
+def test_the_index_follows_a_full_state_that_adds_and_removes_sales() -> None:
+    lab = Lab("escrow", sequential=Tickets(60))
+    for ticket in (1, 2, 3):
+        lab.update("n1", "reserve", ticket)
+    lab.advance(2 * S)
+    lab.cut("n1", "n2 n3")
+    for node, operation, ticket in [("n1", "cancel", 2), ("n1", "reserve", 7), ("n2", "reserve", 9)]:
+        lab.update(node, operation, ticket)
+        lab.advance(50 * MS)
+    stocks = lab.node("n2").stocks
+    assert stocks.sales("k0").tickets == (1, 2, 3, 9)
+
+    stocks.merge_all(lab.node("n1").stocks.full_state())
+    assert stocks.sales("k0").tickets == (1, 3, 7, 9)

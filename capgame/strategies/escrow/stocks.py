@@ -105,10 +105,10 @@ class StockStates(KeyStates):
         key, context = delta.key, delta.state.sold.store.context
         before = self.stock(key)
         changed = self.keep(key, before.join(delta.state))
-        if changed and context.vector:  # a full state: rebuild the index on next use
-            self._sales.pop(key, None)
-        elif changed and context.beyond and key in self._sales:
-            self._sales[key].follow(context.beyond, before.sold.store, self.stock(key).sold.store)
+        old, new = before.sold.store, self.stock(key).sold.store
+        if new is not old and key in self._sales:
+            is_full_state = bool(context.vector)
+            self._sales[key].follow(_differing_dots(old, new) if is_full_state else context.beyond, old, new)
         return changed
 
     def merge_all(self, deltas: tuple[Delta, ...]) -> list[Delta]:
@@ -141,6 +141,11 @@ class StockStates(KeyStates):
     def is_newer(self, delta: Delta) -> bool:
         stock = self.stock(delta.key)
         return stock.join(delta.state) != stock
+
+
+def _differing_dots(first: DotStore, second: DotStore) -> tuple[Dot, ...]:
+    """Return the dots of the entries that only one of the stores has."""
+    return tuple(sorted(dict(first.entries).keys() ^ dict(second.entries).keys()))
 
 
 def initial_shares(node: Strategy) -> dict[str, int]:
