@@ -1,7 +1,8 @@
 """Measure how long a player waits for the result after a shift.
 
-    python tests/bench/result.py [--against COMMIT] [--rounds 3] [--no-fork] [LEVEL ...]
+    python tests/bench/result.py [--against COMMIT] [--rounds 3] [--no-fork] [--choosing SECONDS] [LEVEL ...]
 
+The player reads the choice page for two seconds, or for `--choosing`.
 Each shift runs on screen for five seconds, with its frames and both workers, and ends without a move. It uses the
 reference's strategy and settings. Each round has a new process. Memory is measured on Linux: the
 peak of the game and all its processes, with shared pages counted once.
@@ -46,7 +47,7 @@ def memory_mb(pid: int) -> float:
     return total
 
 
-async def measure_wait(level, strategy: str, folder: Path, knobs=None) -> Wait:
+async def measure_wait(level, strategy: str, folder: Path, knobs=None, choosing_s: float = CHOOSING_S) -> Wait:
     from capgame.game.headless import run_level
     from capgame.records.progress import Progress
     from capgame.tui.app.application import CapgameApp
@@ -71,7 +72,7 @@ async def measure_wait(level, strategy: str, folder: Path, knobs=None) -> Wait:
     async with app.run_test(size=(120, 40)):
         sampling = asyncio.create_task(sample_memory())
         app.warm_up()
-        await asyncio.sleep(CHOOSING_S)
+        await asyncio.sleep(choosing_s)
         app.campaign.set_plan(strategy, knobs or {})
         app.post_message(StartShift(result.offer, seed=result.seed))
         ends_at = time.perf_counter() + SHIFT_S
@@ -92,20 +93,22 @@ async def measure_wait(level, strategy: str, folder: Path, knobs=None) -> Wait:
     return Wait(causes_s, rows_s, max(causes_s, rows_s), advice_s, max(samples))
 
 
-def measure_reference(name: str) -> Wait:
+def measure_reference(name: str, choosing_s: float) -> Wait:
     from capgame.levels.catalogue import find_level
 
     level = find_level(name)
     play = next(play for play in level.plays if play.name == "reference")
     with tempfile.TemporaryDirectory() as saves:
-        return asyncio.run(measure_wait(level, play.strategy or level.offers[0].name, Path(saves), dict(play.knobs)))
+        strategy = play.strategy or level.offers[0].name
+        return asyncio.run(measure_wait(level, strategy, Path(saves), dict(play.knobs), choosing_s))
 
 
-def measure_in(checkout: Path, name: str, *, no_fork: bool) -> Wait:
+def measure_in(checkout: Path, name: str, options: argparse.Namespace) -> Wait:
     with tempfile.TemporaryDirectory() as folder:
-        Path(folder, "sitecustomize.py").write_text("import os; del os.fork" if no_fork else "")
+        Path(folder, "sitecustomize.py").write_text("import os; del os.fork" if options.no_fork else "")
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join((folder, str(checkout)))}
-        output = subprocess.check_output([sys.executable, __file__, "--measure", name], env=environment)
+        command = [sys.executable, __file__, "--measure", name, str(options.choosing)]
+        output = subprocess.check_output(command, env=environment)
     return Wait(*json.loads(output))
 
 
@@ -124,15 +127,16 @@ def main() -> None:
     parser.add_argument("levels", nargs="*", metavar="LEVEL", help="default: the main line")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--no-fork", action="store_true", help="as on macOS and Windows")
+    parser.add_argument("--choosing", type=float, default=CHOOSING_S, metavar="SECONDS")
     options = parser.parse_intermixed_args()
     print(f"{'':<30}", *(f"{field:>10}" for field in Wait._fields))
     with trees_to_measure(options.against) as trees:
         for tree in trees:  # compile the code and cache the levels
-            measure_in(tree, "sold-out", no_fork=options.no_fork)
+            measure_in(tree, "sold-out", options)
         for name in options.levels or main_levels(trees):
             rounds = []
             for _ in range(options.rounds):
-                rounds.append([measure_in(tree, name, no_fork=options.no_fork) for tree in trees])
+                rounds.append([measure_in(tree, name, options) for tree in trees])
             labels = (name, f"  at {options.against}")
             for label, waits in zip(labels, zip(*rounds, strict=True), strict=False):
                 medians = map(median, zip(*waits, strict=True))
@@ -141,6 +145,6 @@ def main() -> None:
 
 if __name__ == "__main__":
     if sys.argv[1:2] == ["--measure"]:
-        print(json.dumps(measure_reference(sys.argv[2])))
+        print(json.dumps(measure_reference(sys.argv[2], float(sys.argv[3]))))
     else:
         main()

@@ -10,6 +10,7 @@ import pytest
 
 from capgame.analyses.account.causes import MoveCause
 from capgame.analyses.account.items import Account, Basis
+from capgame.analyses.measuring import measure_play
 from capgame.analyses.reruns.jobs import Worker
 from capgame.analyses.reruns.turns import Finished
 from capgame.game.headless import RunChoices
@@ -21,6 +22,7 @@ from capgame.runtime.pools.base import Pool
 from capgame.sim.moves import parse_move
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
+from capgame.tui.messages import OpenBriefing
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.debrief.view import debrief_view
 from capgame.views.playback.result import account_for_result
@@ -41,17 +43,20 @@ FAILOVER = RunChoices("primary-backup", "PLAY", (), ("5s promote n2",))
 
 
 class TurnRecordingPool(Pool):
-    """Keeps the future of each turn of an account that reaches the worker."""
+    """Keeps the future of each turn of an account that reaches the worker, and the choices of each play."""
 
     jobs = 1
 
     def __init__(self):
         self.turns = []
+        self.plays = []
 
     def submit(self, task):
         future = SHARED_POOL.submit(task)
         if job_of(task).function is account_for_result:
             self.turns.append(future)
+        if job_of(task).function is measure_play:
+            self.plays.append(job_of(task).args[0].choices)
         return future
 
     def has_completed(self, history_digest):
@@ -216,6 +221,21 @@ async def test_an_account_prepared_during_the_shift_needs_no_turn_at_the_result(
         assert [move.label for move in player.app.screen.report.moves] == ["route eu n1"]
         assert quote("account.fault", fault=quote("faults.cut-label")) in words(text_of(player, "#account"))
         assert not pool.turns
+
+
+async def test_rows_played_while_the_player_chooses_are_not_played_again_during_the_shift(tmp_path):
+    options = PlayerOptions(kernel="stepped", reduced_motion=True, prepares_rewind=False, prepares_result=True)
+    pool = TurnRecordingPool()
+    async with playing(tmp_path, options=options, home=True) as player:
+        player.app.scheduler.adopt(Worker.ANALYSIS, pool)
+        player.app.post_message(OpenBriefing("first-cut"))
+        await player.until(lambda: pool.plays and not player.app.workers)
+        assert {choices.offer for choices in pool.plays} == set(player.app.campaign.unlocked)
+        pool.plays.clear()
+
+        await player.press("enter")
+        await player.until(lambda: pool.turns)  # the account comes after the rows
+        assert not pool.plays
 
 
 def test_a_long_formula_of_causes_is_left_to_the_details():

@@ -24,6 +24,7 @@ from capgame.tui.briefing.designing import DesignEditor
 from capgame.tui.briefing.details import PlanPage, ScenarioPage
 from capgame.tui.briefing.planning import MAP_ROW, PlanEditor
 from capgame.tui.briefing.strategy_row import StrategyRow
+from capgame.tui.engine.scheduler import Priority
 from capgame.tui.messages import GoHome, StartShift
 from capgame.tui.preferences.keys import bind
 from capgame.tui.progress.campaign import Campaign
@@ -158,10 +159,23 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def on_mount(self) -> None:
         self.set_timer(PREPARE_DETAILS_S, self._mount_details)
         self.set_timer(PREPARE_DETAILS_S, self._prepare_maps)
+        self.set_timer(PREPARE_DETAILS_S, self._prepare_result)
 
     def _prepare_maps(self) -> None:
         if self.is_active:  # once the shift has started, it would reserve the next night
             self.plan.prepare_maps(self._product)
+
+    def _prepare_result(self) -> None:
+        """Start on the rows of the coming night's result. Most of them don't depend on what the player chooses."""
+        campaign = self._campaign
+        if campaign.drill or not (campaign.requested_night and self.game.options.prepares_result):
+            return  # a drill's test needs the workers
+        from capgame.game.runs import PlannedRun
+        from capgame.tui.debrief.preparation import prepare_rows
+
+        run = PlannedRun(campaign.level, replace(campaign.design, seed=campaign.requested_night))
+        jobs = self.game.scheduler.client(Priority.AHEAD)
+        self.run_worker(prepare_rows(jobs, run, campaign.unlocked), exit_on_error=False)
 
     @property
     def run_config(self) -> RunConfig:

@@ -1,4 +1,4 @@
-"""Prepares a result while the shift is still on: its rows, and the account for the moves so far."""
+"""Prepares a result before the shift is over: its rows, and the account for the moves so far."""
 
 from __future__ import annotations
 

@@ -31,7 +31,7 @@ class PlayerOptions:
     panel_fps: int = PANEL_FPS
     reduced_motion: bool = False
     prepares_rewind: bool = True  # prepare rewind points while running, not only while paused
-    prepares_result: bool = True  # play the result's other rows during the shift
+    prepares_result: bool = True  # play the result's other rows before the shift ends
     kernel: str = "live"  # "stepped" gives the same run without trio, at lower cost
     ink: RenderMode | None = None
     language: str = ""  # empty: the saved language, or else this process's
