@@ -86,10 +86,14 @@ def level_folders(options: argparse.Namespace) -> tuple[Path, ...]:
     return tuple(Path(folder) for folder in options.levels or () if folder)
 
 
+def available_cores() -> int:
+    return os.process_cpu_count() or 1
+
+
 def parse_jobs(text: str | None) -> int:
-    """Parse `--jobs`. The default is the number of cores available to this process."""
+    """Parse `--jobs`. The default is one for each core."""
     if text is None:
-        return os.process_cpu_count() or 1
+        return available_cores()
     number = parse_whole_number(text, 1, MAX_JOBS)
     if number is None:
         expected = tr("errors.a-number-between", least=1, most=MAX_JOBS)

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import sys
 import threading
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from types import TracebackType
 from typing import TYPE_CHECKING, Any
 
@@ -40,6 +40,20 @@ def _make_progress(*columns: ProgressColumn) -> Progress:
 
 def _stderr_is_terminal() -> bool:
     return sys.stderr is not None and sys.stderr.isatty()
+
+
+@contextmanager
+def status_line(text: str) -> Iterator[None]:
+    """Show a line of text during the block. A bar would need a thread, which keeps the block from forking."""
+    if not _stderr_is_terminal():
+        yield
+        return
+    from rich.console import Console
+    from rich.live import Live
+    from rich.text import Text
+
+    with Live(Text(text), console=Console(stderr=True), auto_refresh=False, transient=True, redirect_stdout=False):
+        yield
 
 
 class BatchProgressBar:

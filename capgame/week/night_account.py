@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 
+from capgame.analyses.account.budget import PlannedReruns
 from capgame.analyses.account.causes import Cause, Causes, FaultCause, MoveCause
 from capgame.analyses.account.comparison import RerunHarms
 from capgame.analyses.account.harms import read_harms
@@ -69,6 +70,9 @@ class _WeekNight:
         self.origins = played.tonight.faults.origins
         recording.faults = _one_fault_per_origin(played.session.nemesis, self.origins)
         return recording
+
+    def start_reruns(self, reruns: PlannedReruns, events: int) -> None:
+        """Do nothing; a week's reruns are played one at a time."""
 
     def rerun(self, without: Causes, until_us: int) -> RerunHarms:
         return run_on_copy(self._at_dusk, partial(_rerun, self._night, self.origins, without, until_us))

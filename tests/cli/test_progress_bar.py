@@ -8,7 +8,9 @@ from unittest import mock
 
 import pytest
 
+from capgame.analyses.account.nights import LevelNight
 from capgame.cli import progress
+from capgame.cli.app import run
 from capgame.cli.progress import BatchProgressBar, DelayedProgressBar
 from capgame.i18n import tr
 
@@ -88,3 +90,32 @@ def test_bar_never_moves_backwards(stderr_is, monkeypatch):
         bar.update_item("two-rooms", 5, 10)
         bar.update_item("two-rooms", 5, 20)
     assert [call.kwargs["completed"] for call in shown.update.call_args_list] == [1, 1, 1.4, 1.4]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "command",
+    [
+        "run first-cut --until 17s",
+        "run first-cut --until 17s --account --json",
+        "replay a.capreplay",
+        "report a.capreplay --format md",
+    ],
+)
+def test_the_account_starts_no_thread_on_a_terminal_so_that_it_can_fork(stderr_is, monkeypatch, tmp_path, command):
+    monkeypatch.chdir(tmp_path)
+    run(["run", "first-cut", "--until", "17s", "--json", "--save", "a.capreplay"])
+    stderr = stderr_is(terminal=True)
+    threads_before = set(threading.enumerate())
+    new_threads = []
+    record = LevelNight.record
+
+    def note_threads_and_record(night):
+        new_threads.append(set(threading.enumerate()) - threads_before)
+        return record(night)
+
+    monkeypatch.setattr(LevelNight, "record", note_threads_and_record)
+    assert run(command.split()) == 0
+    assert new_threads == [set()]
+    assert tr("cli.tracing") in stderr.getvalue()
+    assert stderr.getvalue().endswith("\x1b[2K"), "the line is taken away"

@@ -6,7 +6,7 @@ are no snapshots that takes time, but is still not counted.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Set
+from collections.abc import Callable, Sequence, Set
 
 from capgame.analyses.account.causes import Cause, Causes
 from capgame.analyses.account.comparison import Comparison
@@ -18,16 +18,25 @@ MAX_RERUNS = 40  # each costs at least `EVENT_BUDGET` divided by this
 
 # Plays the night without some causes, up to a time. It returns None if that run crashes.
 Measure = Callable[[Causes, int], Comparison | None]
+PlannedReruns = Sequence[tuple[Causes, int]]  # the arguments of coming calls of a `Measure`
 
 
 class RerunBudget:
     """Makes the reruns of one account until `events` are spent.
 
-    `events_by(time)` says how many events the original run had processed by that time.
+    `events_by(time)` says how many events the original run had processed by that time. `announce` is told of reruns
+    that don't depend on each other, so that it can start them together.
     """
 
-    def __init__(self, measure: Measure, events_by: Callable[[int], int], events: int = EVENT_BUDGET) -> None:
+    def __init__(
+        self,
+        measure: Measure,
+        events_by: Callable[[int], int],
+        events: int = EVENT_BUDGET,
+        announce: Callable[[PlannedReruns], None] = lambda _: None,
+    ) -> None:
         self.left = events
+        self.announce = announce
         self._measure = measure
         self._events_by = events_by
         self._known: dict[frozenset[Cause], Comparison] = {}

@@ -7,7 +7,7 @@ from contextlib import closing
 from dataclasses import replace
 
 from capgame.analyses.account.attribution import attribute
-from capgame.analyses.account.budget import EVENT_BUDGET, PROMOTIONS_PART, RerunBudget
+from capgame.analyses.account.budget import EVENT_BUDGET, PROMOTIONS_PART, PlannedReruns, RerunBudget
 from capgame.analyses.account.builder import AccountBuilder
 from capgame.analyses.account.causes import Causes
 from capgame.analyses.account.comparison import Comparison, HarmGroups
@@ -27,23 +27,23 @@ from capgame.game.runs import ScoredRun
 from capgame.game.script import TimedMoves
 
 
-def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
+def account_of(run: HeadlessRun, events: int = EVENT_BUDGET, *, jobs: int = 1) -> Account:
     """Return the account of a run, spending about `events` simulator events at most on reruns.
 
-    If the run can't be repeated, its items have no causes.
+    If the run can't be repeated, its items have no causes. Up to `jobs` processes may share the reruns.
     """
     if not _has_harm(run.result) or not run.judged.is_replayable:
         return observed_account(run)
     moves = tuple((record.at, record.move) for record in run.judged.operator.records)
-    return _investigate(run.judged.config, moves, run.result, events) or observed_account(run)
+    return _investigate(run.judged.config, moves, run.result, events, jobs) or observed_account(run)
 
 
-def account_of_result(run: ScoredRun) -> Account | None:
+def account_of_result(run: ScoredRun, *, jobs: int = 1) -> Account | None:
     """Return the account of a result, or None if its run can't be repeated."""
     if not _has_harm(run.result):
         return Account()
     config = run.planned.config()
-    return _investigate(config, tuple(build_move_script(config, run.result.script)), run.result, EVENT_BUDGET)
+    return _investigate(config, tuple(build_move_script(config, run.result.script)), run.result, EVENT_BUDGET, jobs)
 
 
 def observed_account(run: HeadlessRun) -> Account:
@@ -53,9 +53,9 @@ def observed_account(run: HeadlessRun) -> Account:
     return AccountBuilder(recording).build([Finding(harms, Basis.UNKNOWN)])
 
 
-def _investigate(config: RunConfig, moves: TimedMoves, result: RunResult, events: int) -> Account | None:
+def _investigate(config: RunConfig, moves: TimedMoves, result: RunResult, events: int, jobs: int) -> Account | None:
     """Play a run again, and return its account. Return None if that doesn't reproduce `result`."""
-    with closing(LevelNight(config, moves, result.stopped_us)) as night:
+    with closing(LevelNight(config, moves, result.stopped_us, jobs)) as night:
         try:
             recording = finish(night.record())
         except CapgameError:
@@ -124,13 +124,17 @@ class Investigation:
 
     def _attribute(self, measure: Callable[[Causes, int], Comparison | None]) -> Account:
         """Build the account, with a fresh budget and reruns from `measure`. Harms that cost nothing are only pooled."""
-        budget = RerunBudget(measure, self._recording.events_by, self._events)
+        budget = RerunBudget(measure, self._recording.events_by, self._events, self._start_reruns)
         free = [harm for harm in self._harms if not (harm.cost or harm.broken_contracts)]
         costly = [harm for harm in self._harms if harm.cost or harm.broken_contracts]
         findings = attribute(self._groups.split(costly), self._suspects, self._omissions, budget, self._prime_suspects)
         account = self._builder.build([*findings, Finding(free, Basis.POOLED)])
         extra = RerunBudget(measure, self._recording.events_by, int(PROMOTIONS_PART * self._events))
         return with_missed_promotion(account, self._recording, extra)
+
+    def _start_reruns(self, reruns: PlannedReruns) -> None:
+        events = sum(self._recording.events_by(until_us) for _, until_us in reruns)
+        self._night.start_reruns(reruns, events)
 
     def _measure(self, without: Causes, until_us: int) -> Comparison | None:
         """Compare the run with a rerun `without` some causes, which is played only once. Return None if it crashes."""

@@ -3,24 +3,31 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from concurrent.futures import Future
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Protocol
 
+from capgame.analyses.account.budget import PlannedReruns
 from capgame.analyses.account.causes import Causes, FaultCause, MoveCause, Omission
 from capgame.analyses.account.comparison import RerunHarms
 from capgame.analyses.account.harms import AFTER_SETTLING, read_harms
 from capgame.analyses.account.recording import Recording
-from capgame.analyses.reruns.checkpoints import Checkpoints
+from capgame.analyses.reruns.checkpoints import Checkpoints, query_from_start
+from capgame.analyses.reruns.forking import can_fork
 from capgame.analyses.reruns.rerun import Rerun
 from capgame.analyses.reruns.steps import Steps, finish
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.game.script import SessionHook, TimedMoves
 from capgame.game.session import Session
+from capgame.runtime.pools.base import Pool
 from capgame.sim.moves import Move
 
 MAX_SNAPSHOTS = 8
+MAX_WORKERS = 8  # each holds a whole night in memory
+MIN_EVENTS_FOR_WORKERS = 150_000  # a worker takes about as long to start as half of these take to simulate
 
 
 class Night(Protocol):
@@ -28,6 +35,9 @@ class Night(Protocol):
 
     def record(self) -> Steps[Recording]:
         """Play the night as it was. This is called once, before any rerun."""
+
+    def start_reruns(self, reruns: PlannedReruns, events: int) -> None:
+        """Start these reruns ahead of their `rerun`, if that saves time. From 0:00, they take about `events` in all."""
 
     def rerun(self, without: Causes, until_us: int) -> RerunHarms | None:
         """Play the night `without` some causes up to `until_us`, and return its harms; None if that run crashes.
@@ -47,13 +57,19 @@ class _Script:
 
 
 class LevelNight:
-    """The night of a run, which stopped at `stopped_us` unless that is None. Call `close` at the end."""
+    """The night of a run, which stopped at `stopped_us` unless that is None. Call `close` at the end.
 
-    def __init__(self, config: RunConfig, moves: TimedMoves, stopped_us: int | None) -> None:
+    A rerun branches off a snapshot. Without `fork` it plays from 0:00, and up to `jobs` processes share the reruns.
+    """
+
+    def __init__(self, config: RunConfig, moves: TimedMoves, stopped_us: int | None, jobs: int = 1) -> None:
         self._config = config
         self._moves = moves
         self._shift = range(config.level.duration_us if stopped_us is None else stopped_us)
         self._checkpoints = Checkpoints(config)
+        self._jobs = 1 if can_fork() else min(jobs, MAX_WORKERS)
+        self._pool: Pool | None = None
+        self._started: dict[_Script, Future[RerunHarms]] = {}
 
     def record(self) -> Steps[Recording]:
         session = Session(self._config, traced=False)
@@ -70,8 +86,25 @@ class LevelNight:
         recording.faults = session.nemesis.begun
         return recording
 
+    def start_reruns(self, reruns: PlannedReruns, events: int) -> None:
+        if self._pool is not None or self._jobs == 1 or len(reruns) < 2 or events < MIN_EVENTS_FOR_WORKERS:
+            return
+        from capgame.runtime.pools.processes import ProcessPool
+
+        self._pool = ProcessPool(self._jobs)
+        scripts = [_Script(self._moves, self._shift, without, until_us) for without, until_us in reruns]
+        scripts.sort(key=lambda script: -script.until_us)  # the longest first, so that the workers end together
+        with suppress(Exception):  # the strategy can't be pickled, or no thread can be started
+            for script in scripts:
+                self._started[script] = self._pool.submit(
+                    partial(query_from_start, self._config, partial(_play_rest, script))
+                )
+
     def rerun(self, without: Causes, until_us: int) -> RerunHarms | None:
         script = _Script(self._moves, self._shift, without, until_us)
+        if script in self._started:
+            with suppress(Exception):  # if the run itself fails, it does so below too
+                return self._started[script].result()
         first_change_us = min(cause.at_us for cause in without)
         try:
             return self._checkpoints.branch_before(first_change_us, partial(_play_rest, script))
@@ -80,6 +113,8 @@ class LevelNight:
 
     def close(self) -> None:
         self._checkpoints.close()
+        if self._pool is not None:
+            self._pool.close()
 
     def _change_times(self) -> list[int]:
         """Return the times during the shift at which a fault is due to begin or end, or a move to take effect."""

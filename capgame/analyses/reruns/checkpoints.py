@@ -26,7 +26,6 @@ class Checkpoints:
             with suppress(EOFError, OSError):  # the system has no process to spare
                 self._snapshots.append(fork_first_snapshot(session))
 
-    @gc.gc_paused()
     def branch_before[T](self, at: int, query: SessionQuery[T]) -> T:
         """Return the query's result on a session that hasn't reached `at`: the latest snapshot, or else a new one.
 
@@ -37,11 +36,17 @@ class Checkpoints:
             # The snapshot may have died, and it lacks any file that the strategy had open.
             with suppress(CapgameError, OSError):
                 return earlier[-1].run_query((), earlier[-1].at, query)
-        with closing(Session(self._config, traced=False)) as session:
-            return run_stepped(query(session))
+        return query_from_start(self._config, query)
 
     def close(self) -> None:
         while self._snapshots:
             snapshot = self._snapshots.pop()
             snapshot.close()
             wait_for_exit(snapshot.pid)
+
+
+@gc.gc_paused()
+def query_from_start[T](config: RunConfig, query: SessionQuery[T]) -> T:
+    """Return the query's result on a new session at 0:00."""
+    with closing(Session(config, traced=False)) as session:
+        return run_stepped(query(session))

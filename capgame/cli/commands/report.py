@@ -10,13 +10,13 @@ from typing import NamedTuple
 
 from capgame import week as weeks
 from capgame.checkers.history.formats.etcd_folder import group_reports
-from capgame.cli.arguments import LOAD, CliArgument, CliCommand, parse_arguments
+from capgame.cli.arguments import LOAD, CliArgument, CliCommand, available_cores, parse_arguments
 from capgame.cli.checking.summary import worst_exit_code
 from capgame.cli.commands import check
 from capgame.cli.hidden_answers import ANSWER_FLAGS, check_answer_flags, level_to_share
 from capgame.cli.output import print_error
 from capgame.cli.outputs import check_command_output
-from capgame.cli.progress import DelayedProgressBar
+from capgame.cli.progress import status_line
 from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, protect_other_run, verify_with_progress
 from capgame.cli.week_codes import open_week_code
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
@@ -51,6 +51,7 @@ REPORT_FORMATS: Mapping[str, Callable[[CapturedRun, ReportFile], str]] = {
     "md": lambda run, file: markdown_report(run, file.name, file.site),
     "cast": lambda run, file: asciicast(run, file.size),
 }
+FORMATS_WITH_FRAMES = ("html", "cast")
 REPORT_ARGUMENTS = (
     CliArgument("RUN", tr_lazy("usage.report-run"), repeatable=True),
     CliArgument("--out", tr_lazy("usage.report-out"), "FILE", repeatable=True, writes=file_kinds.REPORT),
@@ -88,22 +89,22 @@ def run_report(options: argparse.Namespace) -> int:
     if (shared := level_to_share(level, options)) is not level:
         recording = replace(recording, found=replace(replay, source=shared.source))
     recorder = FrameRecorder(shared)
+    needs_frames = any(format_ in FORMATS_WITH_FRAMES for format_ in outputs.values())
+    hooks = recorder.hooks if needs_frames else ()
     code = 0
     try:
-        result = verify_with_progress(recording, recorder.on_session_start, recorder.hooks).result
+        result = verify_with_progress(recording, recorder.on_session_start, hooks).result
     except Unverified as unverified:
         if unverified.today is None:
             raise
         print_error(str(unverified))
         result, code = unverified.today, unverified.exit_code
-    with DelayedProgressBar(tr("cli.tracing"), lambda: None), about_another_player():
-        captured = recorder.finish(result, replay.went_back)
-        _write_files(
-            {
-                path: REPORT_FORMATS[format_](captured, ReportFile(path.name, site, size))
-                for path, format_ in outputs.items()
-            }
-        )
+    texts = {}
+    with status_line(tr("cli.tracing")), about_another_player():
+        captured = recorder.finish(result, replay.went_back, jobs=available_cores())
+        for path, format_ in outputs.items():
+            texts[path] = REPORT_FORMATS[format_](captured, ReportFile(path.name, site, size))
+    _write_files(texts)
     return code
 
 

@@ -18,7 +18,7 @@ from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.hidden_answers import ANSWER_FLAGS, check_answer_flags, level_to_share
 from capgame.cli.output import print_error, print_if_interactive, print_json
-from capgame.cli.progress import DelayedProgressBar, RunProgress
+from capgame.cli.progress import DelayedProgressBar, RunProgress, status_line
 from capgame.cli.run_options import FAULT, POLICY, RunRequest, check_history_option, resolve_run_request
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun
@@ -131,15 +131,15 @@ def _account_json(run: HeadlessRun) -> dict[str, object]:
     from capgame.analyses.account.investigation import account_of
     from capgame.api.account import account_json
 
-    with DelayedProgressBar(tr("cli.tracing"), lambda: None):
-        return account_json(ScoredRun.of(run), account_of(run))
+    with status_line(tr("cli.tracing")):
+        return account_json(ScoredRun.of(run), account_of(run, jobs=arguments.available_cores()))
 
 
 def _debrief_text(run: HeadlessRun, *, all_items: bool) -> str:
     from capgame.render.report.text import text_report
 
-    with DelayedProgressBar(tr("cli.tracing"), lambda: None):
-        return text_report(run, all_items=all_items)
+    with status_line(tr("cli.tracing")):
+        return text_report(run, all_items=all_items, jobs=arguments.available_cores())
 
 
 def _write_outputs(options: argparse.Namespace, run: HeadlessRun) -> None:

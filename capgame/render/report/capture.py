@@ -35,6 +35,7 @@ from capgame.views.shift.view import ShiftView
 
 FRAME_INTERVAL_US = 250_000  # widened if there would be more than MAX_FRAMES
 MAX_FRAMES = 1_200
+MAX_QUIET_REBUILDS = 200  # in a long run, that is still twice for each column of the timeline
 
 
 @dataclass(frozen=True)
@@ -44,6 +45,7 @@ class CapturedRun:
     run: HeadlessRun
     views: tuple[tuple[ShiftView, ...], ...]  # frames per product
     went_back: bool | None = None  # as in `Replay`
+    jobs: int = 1  # the processes that the summary may use
 
     @property
     def result(self) -> RunResult:
@@ -64,7 +66,7 @@ class CapturedRun:
     @cached_property
     def summary(self) -> DebriefSummary:
         """The debrief summary. Computing it takes additional runs."""
-        return summarize_run(self.run, self.trade_off.advice)
+        return summarize_run(self.run, self.trade_off.advice, jobs=self.jobs)
 
     @property
     def items(self) -> tuple[ItemView, ...]:
@@ -128,15 +130,16 @@ def rebuilt_views(views: Sequence[ShiftView]) -> list[ShiftView]:
 
 
 class FrameRecorder:
-    """Records frames during a run. Pass `hooks` and `on_session_start` to `run_level`."""
+    """Records frames during a run. Pass `on_session_start` to `run_level`, and `hooks` unless no frame is needed."""
 
     def __init__(self, level: Level) -> None:
         self.words = level.words
         self._sessions: list[Session] = []
         self._views: dict[int, list[ShiftView]] = {}  # by product
-        self._was_rebuilt = False  # the latest views
-        self._events: object = None  # what had happened by then
+        self._events: object = None  # what had happened by the latest frame
         interval_us = max(FRAME_INTERVAL_US, -(-level.duration_us // MAX_FRAMES))
+        self._rebuild_interval_us = max(2 * interval_us, level.duration_us // MAX_QUIET_REBUILDS)
+        self._next_rebuild_us = 0
         self.hooks: list[tuple[int, SessionHook]] = [
             (at, self._capture_frame) for at in range(0, level.duration_us, interval_us)
         ]
@@ -149,11 +152,12 @@ class FrameRecorder:
 
     @in_level_words
     def _capture_frame(self, session: Session) -> None:
-        """Record a view of each product. Unless something has happened, every second one only moves the messages."""
+        """Record a view of each product. Between rebuilds it only moves the messages, unless something has happened."""
         nemesis = session.nemesis
         events = len(nemesis.begun), len(nemesis.changes), len(session.log.events), session.log.events[-1:]
-        is_rebuilt = not self._was_rebuilt or events != self._events
-        self._was_rebuilt = is_rebuilt
+        is_rebuilt = session.now >= self._next_rebuild_us or events != self._events
+        if is_rebuilt:
+            self._next_rebuild_us = session.now + self._rebuild_interval_us
         self._events = events
         for index in range(len(session.services)):
             session.shown = index
@@ -162,11 +166,10 @@ class FrameRecorder:
                 views.append(build_shift_view(session) if is_rebuilt else advance_frame(views[-1], session))
         session.shown = 0
 
-    def finish(self, result: RunResult, went_back: bool | None = None) -> CapturedRun:
+    def finish(self, result: RunResult, went_back: bool | None = None, *, jobs: int = 1) -> CapturedRun:
         """Return the recorded run with its `result`."""
         first = self._sessions[0]
         judged = self._sessions[-1]
         moves = tuple(record.move for record in first.operator.records)
-        return CapturedRun(
-            HeadlessRun(first.config, moves, first, result, judged), tuple(map(tuple, self._views.values())), went_back
-        )
+        run = HeadlessRun(first.config, moves, first, result, judged)
+        return CapturedRun(run, tuple(map(tuple, self._views.values())), went_back, jobs)

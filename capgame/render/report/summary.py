@@ -35,19 +35,20 @@ class DebriefSummary:
     allowed_stale_reads: int | None = None  # None if the level allows none
 
 
-def summarize_run(run: HeadlessRun, advice: str | None = None) -> DebriefSummary:
+def summarize_run(run: HeadlessRun, advice: str | None = None, *, jobs: int = 1) -> DebriefSummary:
     """Summarize a run. A caller that measures the known plays itself passes their `advice`.
 
     A drill gets no advice, because what does better in its worst scenario may lose another.
+    `jobs` is as in `account_of`.
     """
     with using_level_words(run.config.level.words):
         stale_reads = count_allowed_stale_reads(run.session.services)
         if run.result.scenarios:
-            return DebriefSummary(account_of(run), allowed_stale_reads=stale_reads)
+            return DebriefSummary(account_of(run, jobs=jobs), allowed_stale_reads=stale_reads)
         if advice is None:
             advice = run_inline(partial(_find_better_play, run))
         luck = describe_luck(finish(play_other_nights(ScoredRun.of(run))))
-        return DebriefSummary(account_of(run), advice, luck, stale_reads)
+        return DebriefSummary(account_of(run, jobs=jobs), advice, luck, stale_reads)
 
 
 async def _find_better_play(run: HeadlessRun, runner: JobRunner) -> str:

@@ -33,16 +33,21 @@ from capgame.views.debrief.notes import describe_hidden_costs
 from capgame.views.playback.weaker_model import describe_weaker_model
 
 
-def text_report(run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False) -> str:
-    """Return the full report. The `summary` is computed if not given."""
-    return f"{report_without_command(run, summary, all_items=all_items)}\n{sanitize(command_for_run(run))}"
+def text_report(
+    run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False, jobs: int = 1
+) -> str:
+    """Return the full report. The `summary` is computed if not given, with up to `jobs` processes."""
+    report = report_without_command(run, summary, all_items=all_items, jobs=jobs)
+    return f"{report}\n{sanitize(command_for_run(run))}"
 
 
-def report_without_command(run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False) -> str:
+def report_without_command(
+    run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False, jobs: int = 1
+) -> str:
     judge = run.service.judge
     fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
     if summary is None:
-        summary = summarize_run(run)
+        summary = summarize_run(run, jobs=jobs)
         if not (summary.advice or run.result.scenarios):
             # This is for the author who ran the level, and so is not in the reports that players share.
             summary = replace(summary, advice=describe_weaker_model(run, summary.account))

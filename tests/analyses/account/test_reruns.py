@@ -1,4 +1,4 @@
-"""Reruns give the same account with and without snapshots, and in turns."""
+"""Reruns give the same account with and without snapshots, in workers, and in turns."""
 
 from __future__ import annotations
 
@@ -6,9 +6,11 @@ import os
 import subprocess
 import sys
 from dataclasses import replace
+from unittest import mock
 
 import pytest
 
+from capgame.analyses.account import nights
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.items import Basis
 from capgame.analyses.reruns import checkpoints
@@ -19,6 +21,8 @@ from capgame.game.runs import PlannedRun
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.runtime.pools import processes
+from capgame.runtime.pools.base import WorkerLost
 from capgame.sim.stepped import run_stepped
 from capgame.views.playback.result import account_for_result
 from tests.analyses.account.reading import items_of
@@ -65,6 +69,50 @@ def test_snapshots_change_no_account_and_leave_no_process(run, monkeypatch, even
     for snapshot in snapshots:
         with pytest.raises(ProcessLookupError):
             os.kill(snapshot.pid, 0)
+
+
+@pytest.fixture
+def local_reruns(monkeypatch):
+    """Take `fork` away, and return the list of the reruns that this process plays itself."""
+    played = []
+    play = checkpoints.Checkpoints.branch_before
+    monkeypatch.setattr(checkpoints, "can_fork", lambda: False)
+    monkeypatch.setattr(nights, "can_fork", lambda: False)
+    monkeypatch.setattr(checkpoints.Checkpoints, "branch_before", lambda *args: played.append(args) or play(*args))
+    return played
+
+
+@pytest.mark.slow
+def test_workers_take_over_the_reruns_of_each_suspect_and_change_no_account(run, local_reruns, monkeypatch):
+    alone = account_of(run, 30_000)
+    played_alone = len(local_reruns)
+    local_reruns.clear()
+    workers = []
+    spawn = processes.spawn_worker
+    monkeypatch.setattr(processes, "spawn_worker", lambda: workers.append(spawn()) or workers[-1])
+    monkeypatch.setattr(nights, "MIN_EVENTS_FOR_WORKERS", 0)
+
+    assert account_of(run, 30_000, jobs=2) == alone
+    assert len(local_reruns) == played_alone - 3  # two cuts and the shedding
+    assert [worker._process.poll() is not None for worker in workers] == [True, True]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("failing", ["submit", "_run"])
+def test_reruns_that_no_worker_can_play_are_played_here(run, local_reruns, monkeypatch, failing):
+    alone = account_of(run, 20_000)
+    monkeypatch.setattr(nights, "MIN_EVENTS_FOR_WORKERS", 0)
+    broken = mock.Mock(side_effect=WorkerLost)
+    monkeypatch.setattr(processes.ProcessPool, failing, broken)
+    assert account_of(run, 20_000, jobs=2) == alone
+    assert broken.called
+
+
+@pytest.mark.slow
+def test_a_short_night_starts_no_worker(run, local_reruns, monkeypatch):
+    monkeypatch.setattr(processes, "ProcessPool", lambda _: pytest.fail("it would take longer to start than to play"))
+    account_of(run, 20_000, jobs=2)
+    assert len(local_reruns) >= 2
 
 
 @pytest.mark.soak
