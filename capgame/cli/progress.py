@@ -1,6 +1,6 @@
-"""Progress bars. They go to standard error, only if it is a terminal, and disappear when done.
+"""Progress bars and a status line. They go to standard error, only if it is a terminal, and disappear when done.
 
-rich is imported only when there is something to draw, since most commands finish sooner.
+rich is imported only when there is something to draw.
 """
 
 from __future__ import annotations

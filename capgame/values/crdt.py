@@ -119,13 +119,16 @@ class DotStore(NamedTuple):
     def _join_full_state(self, other: DotStore) -> tuple[tuple[Dot, Any], ...]:
         """Return the entries after joining a full state."""
         local, remote = dict(self.entries), dict(other.entries)
+        # `filterfalse` is faster than a comprehension, and both states may have thousands of entries.
         only_local = list(filterfalse(remote.__contains__, local))
         kept = other.context.unseen(only_local)
         new = self.context.unseen(filterfalse(local.__contains__, remote))
         if not new and kept == only_local:
             return self.entries
-        for dot in filterfalse(set(kept).__contains__, only_local):
-            del local[dot]
+        unseen_by_other = set(kept)
+        for dot in only_local:
+            if dot not in unseen_by_other:
+                del local[dot]
         for dot in new:
             local[dot] = remote[dot]
         return tuple(sorted(local.items()))

@@ -1,6 +1,7 @@
 """Progress bars appear on standard error, and only if it is a terminal."""
 
 import io
+import os
 import re
 import sys
 import threading
@@ -8,6 +9,7 @@ from unittest import mock
 
 import pytest
 
+from capgame.analyses.account import investigation
 from capgame.analyses.account.nights import LevelNight
 from capgame.cli import progress
 from capgame.cli.app import run
@@ -102,20 +104,22 @@ def test_bar_never_moves_backwards(stderr_is, monkeypatch):
         "report a.capreplay --format md",
     ],
 )
-def test_the_account_starts_no_thread_on_a_terminal_so_that_it_can_fork(stderr_is, monkeypatch, tmp_path, command):
+def test_the_account_may_use_every_core_and_has_no_thread_beside_it_on_a_terminal(
+    stderr_is, monkeypatch, tmp_path, command
+):
     monkeypatch.chdir(tmp_path)
     run(["run", "first-cut", "--until", "17s", "--json", "--save", "a.capreplay"])
     stderr = stderr_is(terminal=True)
     threads_before = set(threading.enumerate())
-    new_threads = []
-    record = LevelNight.record
+    calls = []
 
-    def note_threads_and_record(night):
-        new_threads.append(set(threading.enumerate()) - threads_before)
-        return record(night)
+    def make_night(config, moves, stopped_us, jobs):
+        calls.append((jobs, set(threading.enumerate()) - threads_before))  # a thread would keep it from forking
+        return LevelNight(config, moves, stopped_us, jobs)
 
-    monkeypatch.setattr(LevelNight, "record", note_threads_and_record)
+    monkeypatch.setattr(investigation, "LevelNight", make_night)
+    monkeypatch.setattr(os, "process_cpu_count", lambda: 5)
     assert run(command.split()) == 0
-    assert new_threads == [set()]
+    assert calls == [(5, set())]
     assert tr("cli.tracing") in stderr.getvalue()
     assert stderr.getvalue().endswith("\x1b[2K"), "the line is taken away"

@@ -128,7 +128,7 @@ def _split_by_family(harms: Harms) -> Iterable[Harms]:
 def _leave_each_out(questions: Iterable[tuple[Cause, int]], budget: RerunBudget) -> dict[Cause, Comparison]:
     """Play one rerun without each suspect that the budget allows, and return how each compares with the run."""
     horizons = _plan_horizons(questions, budget)
-    budget.announce([((suspect,), until_us) for suspect, until_us in horizons.items()])
+    budget.start_reruns([((suspect,), until_us) for suspect, until_us in horizons.items()])
     singles = {}
     for suspect, until_us in horizons.items():
         if comparison := budget.without((suspect,), until_us):

@@ -24,8 +24,8 @@ PlannedReruns = Sequence[tuple[Causes, int]]  # the arguments of coming calls of
 class RerunBudget:
     """Makes the reruns of one account until `events` are spent.
 
-    `events_by(time)` says how many events the original run had processed by that time. `announce` is told of reruns
-    that don't depend on each other, so that it can start them together.
+    `events_by(time)` says how many events the original run had processed by that time. `start_reruns` receives
+    reruns that don't depend on each other, so that it can start them together.
     """
 
     def __init__(
@@ -33,10 +33,10 @@ class RerunBudget:
         measure: Measure,
         events_by: Callable[[int], int],
         events: int = EVENT_BUDGET,
-        announce: Callable[[PlannedReruns], None] = lambda _: None,
+        start_reruns: Callable[[PlannedReruns], None] = lambda _: None,
     ) -> None:
         self.left = events
-        self.announce = announce
+        self.start_reruns = start_reruns
         self._measure = measure
         self._events_by = events_by
         self._known: dict[frozenset[Cause], Comparison] = {}

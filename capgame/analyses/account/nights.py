@@ -23,6 +23,7 @@ from capgame.game.config import RunConfig
 from capgame.game.script import SessionHook, TimedMoves
 from capgame.game.session import Session
 from capgame.runtime.pools.base import Pool
+from capgame.runtime.user_errors import printing_notices_with
 from capgame.sim.moves import Move
 
 MAX_SNAPSHOTS = 8
@@ -87,18 +88,18 @@ class LevelNight:
         return recording
 
     def start_reruns(self, reruns: PlannedReruns, events: int) -> None:
-        if self._pool is not None or self._jobs == 1 or len(reruns) < 2 or events < MIN_EVENTS_FOR_WORKERS:
+        workers = min(self._jobs, len(reruns))
+        is_worth_workers = workers > 1 and events >= MIN_EVENTS_FOR_WORKERS
+        if self._pool is not None or not is_worth_workers:
             return
         from capgame.runtime.pools.processes import ProcessPool
 
-        self._pool = ProcessPool(self._jobs)
+        self._pool = ProcessPool(workers)
         scripts = [_Script(self._moves, self._shift, without, until_us) for without, until_us in reruns]
         scripts.sort(key=lambda script: -script.until_us)  # the longest first, so that the workers end together
         with suppress(Exception):  # the strategy can't be pickled, or no thread can be started
             for script in scripts:
-                self._started[script] = self._pool.submit(
-                    partial(query_from_start, self._config, partial(_play_rest, script))
-                )
+                self._started[script] = self._pool.submit(partial(_play_in_worker, self._config, script))
 
     def rerun(self, without: Causes, until_us: int) -> RerunHarms | None:
         script = _Script(self._moves, self._shift, without, until_us)
@@ -151,6 +152,11 @@ def _submit(move: Move, session: Session) -> None:
 
 def _carry_out(move: Move, session: Session) -> None:
     session.operator.effects.carry_out(move)
+
+
+def _play_in_worker(config: RunConfig, script: _Script) -> RerunHarms:
+    with printing_notices_with(lambda _: None):  # the run itself has printed them
+        return query_from_start(config, partial(_play_rest, script))
 
 
 async def _play_rest(script: _Script, session: Session) -> RerunHarms:

@@ -35,7 +35,7 @@ from capgame.views.shift.view import ShiftView
 
 FRAME_INTERVAL_US = 250_000  # widened if there would be more than MAX_FRAMES
 MAX_FRAMES = 1_200
-MAX_QUIET_REBUILDS = 200  # in a long run, that is still twice for each column of the timeline
+MAX_QUIET_REBUILDS = 200  # more than the page's timeline has columns
 
 
 @dataclass(frozen=True)

@@ -168,8 +168,10 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def _prepare_result(self) -> None:
         """Start on the rows of the coming night's result. Most of them don't depend on what the player chooses."""
         campaign = self._campaign
-        if campaign.drill or not (campaign.requested_night and self.game.options.prepares_result):
-            return  # a drill's test needs the workers
+        leads_to_rows = not campaign.drill and not campaign.backend  # these have a table or a comparison of their own
+        is_wanted = self.is_active and self.game.options.prepares_result
+        if not (leads_to_rows and is_wanted and campaign.requested_night):
+            return
         from capgame.game.runs import PlannedRun
         from capgame.tui.debrief.preparation import prepare_rows
 

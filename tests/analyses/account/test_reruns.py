@@ -23,6 +23,7 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.runtime.pools import processes
 from capgame.runtime.pools.base import WorkerLost
+from capgame.runtime.user_errors import print_notice
 from capgame.sim.stepped import run_stepped
 from capgame.views.playback.result import account_for_result
 from tests.analyses.account.reading import items_of
@@ -106,6 +107,12 @@ def test_reruns_that_no_worker_can_play_are_played_here(run, local_reruns, monke
     monkeypatch.setattr(processes.ProcessPool, failing, broken)
     assert account_of(run, 20_000, jobs=2) == alone
     assert broken.called
+
+
+def test_a_worker_does_not_repeat_the_warnings_of_a_strategy(monkeypatch, capsys):
+    monkeypatch.setattr(nights, "query_from_start", lambda *_: print_notice("a warning that the run has printed"))
+    nights._play_in_worker(None, None)
+    assert capsys.readouterr().err == ""
 
 
 @pytest.mark.slow
