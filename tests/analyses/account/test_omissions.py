@@ -15,6 +15,7 @@ from tests.analyses.account.reading import cause_seconds, items_of, main_view
 from tests.oracle.omissions import MAIN, omissions
 from tests.support.account_levels import BOX_OFFICE_MOVES, small_level
 from tests.support.level_files import case
+from tests.support.sampling import SHORT_SOAKS
 
 
 @pytest.mark.slow
@@ -83,7 +84,8 @@ def test_a_prompt_undo_or_a_freeze_after_the_heal_is_not_left_on(moves):
 
 @pytest.fixture(scope="module")
 def omitted_moves():
-    return [row for path in sorted(MAIN.glob("*.yaml")) for row in omissions(path.stem)]
+    names = ["overbooked"] if SHORT_SOAKS else [path.stem for path in sorted(MAIN.glob("*.yaml"))]
+    return [row for name in names for row in omissions(name)]
 
 
 @pytest.mark.soak

@@ -63,10 +63,10 @@ def visible_texts(element: ElementTree.Element, share: float) -> set[str]:
 
 
 @pytest.mark.soak
-async def test_the_main_animation_goes_from_the_choice_through_the_partition_to_a_win(tmp_path) -> None:
+async def test_the_main_animation_goes_from_a_lost_design_through_its_outage_to_a_win(tmp_path) -> None:
     script = runpy.run_path(str(ANIMATE))
     animation = ElementTree.fromstring(script["combine_frames"](await script["draw_play"](tmp_path)))
-    for share, text in (0, "CHOOSE"), (0.5, "cutoff"), (0.99, "WON"):
+    for share, text in (0, "CHOOSE"), (0.2, "LOST"), (0.5, "EASTdown"), (0.99, "WON"):
         assert text in "".join(visible_texts(animation, share))
 
 

@@ -11,9 +11,6 @@ import pytest
 from capgame.cli.app import run
 from tests.support.platforms import needs_posix
 from tests.support.quotes import QuotableText, quote
-from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
-
-pytestmark = pytest.mark.usefixtures("replayed_once")
 
 TESTS = Path(__file__).parents[2]
 
