@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 
 SHOW_AFTER_S = 2.0
+MIN_EVENTS_FOR_STATUS = 1_000  # all the reruns of a shorter run take under a second
 REFRESH_INTERVAL_S = 0.2
 BAR_WIDTH = 24
 
@@ -43,16 +44,20 @@ def _stderr_is_terminal() -> bool:
 
 
 @contextmanager
-def status_line(text: str) -> Iterator[None]:
-    """Show a line of text during the block. A bar would need a thread, which keeps the block from forking."""
-    if not _stderr_is_terminal():
+def account_status(run_events: int) -> Iterator[None]:
+    """Say during the block that a run's causes are being sought, unless the run is too short for anyone to wait.
+
+    A bar would need a thread, which keeps the block from forking.
+    """
+    if run_events < MIN_EVENTS_FOR_STATUS or not _stderr_is_terminal():
         yield
         return
     from rich.console import Console
     from rich.live import Live
     from rich.text import Text
 
-    with Live(Text(text), console=Console(stderr=True), auto_refresh=False, transient=True, redirect_stdout=False):
+    text = Text(tr("cli.tracing"))
+    with Live(text, console=Console(stderr=True), auto_refresh=False, transient=True, redirect_stdout=False):
         yield
 
 

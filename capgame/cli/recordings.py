@@ -11,7 +11,7 @@ from pathlib import Path
 from capgame.analyses.account.items import Account
 from capgame.cli.arguments import available_cores
 from capgame.cli.output import print_error
-from capgame.cli.progress import DelayedProgressBar, RunProgress, status_line
+from capgame.cli.progress import DelayedProgressBar, RunProgress, account_status
 from capgame.errors import BadInput, CapgameError, Problem, sanitize, shorten
 from capgame.game.headless import no_hook
 from capgame.game.puzzles.defence import original_puzzle
@@ -346,5 +346,5 @@ def verify_with_progress(
 def account_with_progress(run: ScoredRun) -> Account:
     from capgame.analyses.account.investigation import account_of_result  # `--json` doesn't need it
 
-    with status_line(tr("cli.tracing")):
+    with account_status(run.result.events):
         return account_of_result(run, jobs=available_cores()) or Account()

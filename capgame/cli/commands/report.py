@@ -16,7 +16,7 @@ from capgame.cli.commands import check
 from capgame.cli.hidden_answers import ANSWER_FLAGS, check_answer_flags, level_to_share
 from capgame.cli.output import print_error
 from capgame.cli.outputs import check_command_output
-from capgame.cli.progress import status_line
+from capgame.cli.progress import account_status
 from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, protect_other_run, verify_with_progress
 from capgame.cli.week_codes import open_week_code
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
@@ -100,7 +100,7 @@ def run_report(options: argparse.Namespace) -> int:
         print_error(str(unverified))
         result, code = unverified.today, unverified.exit_code
     texts = {}
-    with status_line(tr("cli.tracing")), about_another_player():
+    with account_status(result.events), about_another_player():
         captured = recorder.finish(result, replay.went_back, jobs=available_cores())
         for path, format_ in outputs.items():
             texts[path] = REPORT_FORMATS[format_](captured, ReportFile(path.name, site, size))

@@ -18,7 +18,7 @@ from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.hidden_answers import ANSWER_FLAGS, check_answer_flags, level_to_share
 from capgame.cli.output import print_error, print_if_interactive, print_json
-from capgame.cli.progress import DelayedProgressBar, RunProgress, status_line
+from capgame.cli.progress import DelayedProgressBar, RunProgress, account_status
 from capgame.cli.run_options import FAULT, POLICY, RunRequest, check_history_option, resolve_run_request
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun
@@ -131,14 +131,14 @@ def _account_json(run: HeadlessRun) -> dict[str, object]:
     from capgame.analyses.account.investigation import account_of
     from capgame.api.account import account_json
 
-    with status_line(tr("cli.tracing")):
+    with account_status(run.result.events):
         return account_json(ScoredRun.of(run), account_of(run, jobs=arguments.available_cores()))
 
 
 def _debrief_text(run: HeadlessRun, *, all_items: bool) -> str:
     from capgame.render.report.text import text_report
 
-    with status_line(tr("cli.tracing")):
+    with account_status(run.result.events):
         return text_report(run, all_items=all_items, jobs=arguments.available_cores())
 
 
