@@ -49,6 +49,7 @@ OPENED = {
         "mind-the-gap",
         "rolling-blackouts",
     },
+    "9c019404": {"sold-out"},
 }
 OPENED_ON_CALL = {
     "52aa69a7": {"first-cut", "two-rooms", "the-last-two-seconds"},

@@ -36,7 +36,8 @@ async def test_s_and_w_give_files_that_verify(
     in_browser: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Clipboard, "copy", lambda *_: None)
-    monkeypatch.setattr("capgame.render.report.capture.summarize_run", lambda *_: shot().summary)  # takes seconds
+    # The real summary takes seconds.
+    monkeypatch.setattr("capgame.render.report.capture.summarize_run", lambda *_, **__: shot().summary)
     (work := tmp_path / "work").mkdir()
     monkeypatch.chdir(work)
     downloads: dict[str, str] = {}
