@@ -49,11 +49,22 @@ OPENED = {
         "mind-the-gap",
         "rolling-blackouts",
     },
-    "9c019404": {"sold-out"},
+    "9c019404": {"launch-day", "nothing-is-broken", "sold-out", "the-like-button"},
 }
 OPENED_ON_CALL = {
     "52aa69a7": {"first-cut", "two-rooms", "the-last-two-seconds"},
     "80af6014": {"first-cut", "two-rooms"},
+    "9c019404": {
+        "43-seconds",
+        "chain-gang",
+        "first-cut",
+        "odd-one-out",
+        "r-plus-w",
+        "shoot-the-other-node",
+        "speed-of-light",
+        "the-last-two-seconds",
+        "two-rooms",
+    },
 }
 load_once = cache(load_catalogue)
 
