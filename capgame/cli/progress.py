@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 SHOW_AFTER_S = 2.0
-MIN_EVENTS_FOR_STATUS = 1_000  # all the reruns of a shorter run take under a second
+MIN_EVENTS_FOR_STATUS = 1_000  # for a shorter run, the line would only flash
 REFRESH_INTERVAL_S = 0.2
 BAR_WIDTH = 24
 
