@@ -23,11 +23,11 @@ if TYPE_CHECKING:
 
 SHOW_AFTER_S = 2.0
 MIN_EVENTS_FOR_STATUS = 1_000  # for a shorter run, the line would only flash
-REFRESH_INTERVAL_S = 0.2
+REFRESH_INTERVAL_S = 0.1
 BAR_WIDTH = 24
 
 
-def _make_progress(*columns: ProgressColumn) -> Progress:
+def _make_progress(*columns: ProgressColumn, auto_refresh: bool = True) -> Progress:
     """Return a rich `Progress` with these columns, followed by a description that fills the remaining width."""
     from rich.console import Console
     from rich.progress import Progress, TextColumn
@@ -35,7 +35,13 @@ def _make_progress(*columns: ProgressColumn) -> Progress:
 
     description = TextColumn("{task.description}", markup=False, table_column=Column(ratio=1, no_wrap=True))
     return Progress(
-        *columns, description, console=Console(stderr=True), transient=True, redirect_stdout=False, expand=True
+        *columns,
+        description,
+        console=Console(stderr=True),
+        auto_refresh=auto_refresh,
+        transient=True,
+        redirect_stdout=False,
+        expand=True,
     )
 
 
@@ -161,7 +167,9 @@ class DelayedProgressBar:
             def render(self, task: Task) -> Text:
                 return Text() if task.total is None else Text(tr("cli.bar-left") + " ") + super().render(task)
 
-        with _make_progress(BarColumn(bar_width=BAR_WIDTH), TaskProgressColumn(), TimeLeftColumn()) as progress:
+        columns = BarColumn(bar_width=BAR_WIDTH), TaskProgressColumn(), TimeLeftColumn()
+        # rich doesn't wait for its own refresh thread to end, which could keep the next step from forking.
+        with _make_progress(*columns, auto_refresh=False) as progress:
             task = progress.add_task(sanitize(self._description()), total=None)
             while not self._stop.wait(REFRESH_INTERVAL_S):
                 fraction = self._fraction()
@@ -170,6 +178,7 @@ class DelayedProgressBar:
                     completed=fraction or 0,
                     total=None if fraction is None else 1,
                     description=sanitize(self._description()),
+                    refresh=True,
                 )
 
 

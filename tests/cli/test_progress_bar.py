@@ -51,10 +51,27 @@ def test_bar_shows_progress_on_a_terminal_and_is_erased_at_the_end(stderr_is):
 
     with DelayedProgressBar("first-cut", share):
         assert seen.wait(20)
-    shown = stderr.getvalue()
+        shown = stderr.getvalue()
     assert "47%" in shown
     assert "first-cut" in shown
-    assert shown.endswith("\x1b[2K"), "the bar is taken away"
+    assert stderr.getvalue().endswith("\x1b[2K"), "the bar is taken away"
+
+
+def test_bar_has_one_thread_which_has_ended_after_the_block(stderr_is):
+    """A thread that outlived the block would keep the next step from forking."""
+    stderr_is(terminal=True)
+    threads_before = set(threading.enumerate())
+    bar_threads = set()
+    polled = threading.Event()
+
+    def share():
+        bar_threads.update(set(threading.enumerate()) - threads_before)
+        polled.set()
+        return 0.47
+
+    with DelayedProgressBar("first-cut", share):
+        assert polled.wait(20)
+    assert [thread.is_alive() for thread in bar_threads] == [False]
 
 
 def test_bar_is_not_drawn_or_polled_in_a_pipe(stderr_is):
