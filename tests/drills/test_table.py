@@ -1,5 +1,6 @@
 """A drill on the choice screen: its table, going on call for a row, the runbook, and what the save keeps."""
 
+import re
 from contextlib import asynccontextmanager
 from dataclasses import replace
 
@@ -68,6 +69,11 @@ async def go_on_call(player, *moves):
 
 def row(player, scenario):
     return next(line for line in player.text.splitlines() if line[3:].startswith(f"{scenario} "))
+
+
+def timeline_letters(player):
+    region = player.app.screen.query_one("#night").region
+    return re.findall(r"\b[A-Z]\b", "\n".join(player.text.splitlines()[region.y : region.bottom]))
 
 
 def headless(folder, text=TEXT, **choices):
@@ -238,6 +244,18 @@ async def test_three_stars_show_the_lesson_and_the_crown_needs_the_best_known_sc
         assert f"♛ {tr('drill.best-known', score=known)}" in player.text
     level = level_of(text)
     assert [run.known for run in Progress(tmp_path).for_text(level).distinctions(level.id)] == [known]
+
+
+async def test_the_timeline_has_no_letter_while_the_lesson_hides_its_reason(tmp_path):
+    async with drilling(tmp_path, TEXT + REFERENCE + "teaches: Spread out.\n") as player:
+        await player.press(*SPREAD)
+        await run_test(player)
+        assert "Spread out." in player.text
+        assert not timeline_letters(player)
+        await player.press("down", "up")
+        await until_tested(player)
+        assert "Spread out." not in player.text
+        assert timeline_letters(player) == ["A"]
 
 
 async def test_a_cause_from_the_command_line_selects_its_row(tmp_path):

@@ -78,7 +78,9 @@ class DrillPage(ChoicePage):
 
     def _draw_reason(self, canvas: Canvas) -> None:
         """Draw the account, and have the timeline mark only the items for which there was room."""
-        shown = draw_main_reason(canvas, self._report) if self._report else []
+        shown: list[ItemView] = []
+        if self._report is not None and not self.has_class("-solved"):  # it may be drawn once more before it is hidden
+            shown = draw_main_reason(canvas, self._report)
         if shown != self._marked:
             self._marked = shown
             self._night.call_later(self._night.update)
