@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import re
 from dataclasses import replace
+from unittest import mock
 
 import pytest
 
@@ -20,6 +21,7 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.nights import cause_for_seed
 from capgame.runtime.pools.base import Pool
 from capgame.sim.moves import parse_move
+from capgame.tui.debrief import preparation
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.messages import OpenBriefing
@@ -236,6 +238,21 @@ async def test_rows_played_while_the_player_chooses_are_not_played_again_during_
         await player.press("enter")
         await player.until(lambda: pool.turns)  # the account comes after the rows
         assert not pool.plays
+
+
+@pytest.mark.parametrize(
+    ("level_id", "backend", "is_prepared"),
+    [("first-cut", "", True), ("fire-drill", "", False), ("first-cut", "etcd", False)],
+)
+async def test_no_rows_are_prepared_for_a_drill_or_real_servers(tmp_path, monkeypatch, level_id, backend, is_prepared):
+    prepare_rows = mock.AsyncMock()
+    monkeypatch.setattr(preparation, "prepare_rows", prepare_rows)
+    async with playing(tmp_path, level=find_level(level_id), skip_home=True) as player:
+        player.app.options = replace(player.app.options, prepares_result=True)
+        player.app.campaign.backend = backend
+        assert player.app.campaign.requested_night
+        player.app.screen._prepare_result()  # as its timer does
+        assert prepare_rows.called == is_prepared
 
 
 def test_a_long_formula_of_causes_is_left_to_the_details():
