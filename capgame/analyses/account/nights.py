@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from concurrent.futures import Future
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -56,19 +56,24 @@ class _Script:
     without: Causes
     until_us: int
 
+    @property
+    def first_change_us(self) -> int:
+        return min(cause.at_us for cause in self.without)
+
 
 class LevelNight:
     """The night of a run, which stopped at `stopped_us` unless that is None. Call `close` at the end.
 
-    A rerun branches off a snapshot. Without `fork` it plays from 0:00, and up to `jobs` processes share the reruns.
+    A rerun branches off a snapshot, or without `fork` plays from 0:00. Up to `jobs` processes share the reruns.
     """
 
     def __init__(self, config: RunConfig, moves: TimedMoves, stopped_us: int | None, jobs: int = 1) -> None:
         self._config = config
         self._moves = moves
         self._shift = range(config.level.duration_us if stopped_us is None else stopped_us)
-        self._checkpoints = Checkpoints(config)
-        self._jobs = 1 if can_fork() else min(jobs, MAX_WORKERS)
+        self._jobs = min(jobs, MAX_WORKERS)
+        self._checkpoints = Checkpoints(config, self._jobs)
+        self._has_snapshots = can_fork()
         self._pool: Pool | None = None
         self._started: dict[_Script, Future[RerunHarms]] = {}
 
@@ -88,27 +93,22 @@ class LevelNight:
         return recording
 
     def start_reruns(self, reruns: PlannedReruns, events: int) -> None:
-        workers = min(self._jobs, len(reruns))
-        is_worth_workers = workers > 1 and events >= MIN_EVENTS_FOR_WORKERS
-        if self._pool is not None or not is_worth_workers:
+        if self._started or min(self._jobs, len(reruns)) < 2:
             return
-        from capgame.runtime.pools.processes import ProcessPool
-
-        self._pool = ProcessPool(workers)
         scripts = [_Script(self._moves, self._shift, without, until_us) for without, until_us in reruns]
-        scripts.sort(key=lambda script: -script.until_us)  # the longest first, so that the workers end together
         with suppress(Exception):  # the strategy can't be pickled, or no thread can be started
-            for script in scripts:
-                self._started[script] = self._pool.submit(partial(_play_in_worker, self._config, script))
+            if self._has_snapshots:
+                self._start_from_snapshots(scripts)
+            elif events >= MIN_EVENTS_FOR_WORKERS and self._pool is None:
+                self._start_in_workers(scripts)
 
     def rerun(self, without: Causes, until_us: int) -> RerunHarms | None:
         script = _Script(self._moves, self._shift, without, until_us)
         if script in self._started:
             with suppress(Exception):  # if the run itself fails, it does so below too
                 return self._started[script].result()
-        first_change_us = min(cause.at_us for cause in without)
         try:
-            return self._checkpoints.branch_before(first_change_us, partial(_play_rest, script))
+            return self._checkpoints.branch_before(script.first_change_us, partial(_play_rest, script))
         except CapgameError, EOFError:
             return None
 
@@ -116,6 +116,20 @@ class LevelNight:
         self._checkpoints.close()
         if self._pool is not None:
             self._pool.close()
+
+    def _start_from_snapshots(self, scripts: Sequence[_Script]) -> None:
+        """Start each rerun that has a snapshot. This process plays the others meanwhile, when it is asked for them."""
+        for script in scripts:
+            if branch := self._checkpoints.start_branch(script.first_change_us, partial(_play_rest, script)):
+                self._started[script] = branch
+
+    def _start_in_workers(self, scripts: Sequence[_Script]) -> None:
+        from capgame.runtime.pools.processes import ProcessPool
+
+        self._pool = ProcessPool(min(self._jobs, len(scripts)))
+        longest_first = sorted(scripts, key=lambda script: -script.until_us)  # so that the workers end together
+        for script in longest_first:
+            self._started[script] = self._pool.submit(partial(_play_in_worker, self._config, script))
 
     def _change_times(self) -> list[int]:
         """Return the times during the shift at which a fault is due to begin or end, or a move to take effect."""

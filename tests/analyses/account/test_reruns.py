@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
+import threading
 from dataclasses import replace
 from unittest import mock
 
@@ -72,15 +73,44 @@ def test_snapshots_change_no_account_and_leave_no_process(run, monkeypatch, even
             os.kill(snapshot.pid, 0)
 
 
-@pytest.fixture
-def local_reruns(monkeypatch):
-    """Take `fork` away, and return the list of the reruns that this process plays itself."""
+def record_local_reruns(monkeypatch, *, can_fork):
+    """Return the list of the reruns that this process plays one at a time."""
     played = []
     play = checkpoints.Checkpoints.branch_before
-    monkeypatch.setattr(checkpoints, "can_fork", lambda: False)
-    monkeypatch.setattr(nights, "can_fork", lambda: False)
+    monkeypatch.setattr(checkpoints, "can_fork", lambda: can_fork)
+    monkeypatch.setattr(nights, "can_fork", lambda: can_fork)
     monkeypatch.setattr(checkpoints.Checkpoints, "branch_before", lambda *args: played.append(args) or play(*args))
     return played
+
+
+@pytest.fixture
+def local_reruns(monkeypatch):
+    return record_local_reruns(monkeypatch, can_fork=False)
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not PLATFORM_CAN_FORK, reason="needs fork")
+def test_reruns_that_branch_off_together_change_no_account_and_leave_no_thread(run, monkeypatch):
+    played = record_local_reruns(monkeypatch, can_fork=True)
+    alone = account_of(run, 30_000)
+    played_alone = len(played)
+    played.clear()
+    threads_before = set(threading.enumerate())
+
+    assert account_of(run, 30_000, jobs=2) == alone
+    assert len(played) == played_alone - 3  # two cuts and the shedding
+    assert set(threading.enumerate()) <= threads_before
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not PLATFORM_CAN_FORK, reason="needs fork")
+def test_reruns_are_played_one_at_a_time_if_a_snapshot_can_not_be_copied(run, monkeypatch):
+    record_local_reruns(monkeypatch, can_fork=True)
+    alone = account_of(run, 20_000)
+    broken = mock.Mock(side_effect=OSError)
+    monkeypatch.setattr(checkpoints.SnapshotProcess, "fork", broken)
+    assert account_of(run, 20_000, jobs=2) == alone
+    assert broken.called
 
 
 @pytest.mark.slow
