@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
@@ -18,8 +19,11 @@ from capgame.cli.output import print_error
 from capgame.cli.outputs import check_command_output
 from capgame.cli.progress import account_status
 from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, protect_other_run, verify_with_progress
+from capgame.cli.report_worker import analysis_in_worker
 from capgame.cli.week_codes import open_week_code
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
+from capgame.game.results.schema import RunResult
+from capgame.game.script import SessionHook
 from capgame.i18n import about_another_player, join_names, tr, tr_lazy
 from capgame.records.replay_file import BYTES_MAX
 from capgame.records.submissions.extraction import find_recordings
@@ -91,21 +95,29 @@ def run_report(options: argparse.Namespace) -> int:
     recorder = FrameRecorder(shared)
     needs_frames = any(format_ in FORMATS_WITH_FRAMES for format_ in outputs.values())
     hooks = recorder.hooks if needs_frames else ()
-    code = 0
+    jobs = available_cores()
+    texts = {}
+    with analysis_in_worker(recording.replay, shared, jobs) if needs_frames else nullcontext() as analysis:
+        result, code = _play_recording(recording, recorder.on_session_start, hooks)
+        with account_status(result.events), about_another_player():
+            captured = recorder.finish(result, replay.went_back, jobs=jobs, analysis=analysis)
+            for path, format_ in outputs.items():
+                texts[path] = REPORT_FORMATS[format_](captured, ReportFile(path.name, site, size))
+    _write_files(texts)
+    return code
+
+
+def _play_recording(
+    recording: Recording, on_start: SessionHook, hooks: Sequence[tuple[int, SessionHook]]
+) -> tuple[RunResult, int]:
+    """Return the recording's result under today's rules, and the command's exit code."""
     try:
-        result = verify_with_progress(recording, recorder.on_session_start, hooks).result
+        return verify_with_progress(recording, on_start, hooks).result, 0
     except Unverified as unverified:
         if unverified.today is None:
             raise
         print_error(str(unverified))
-        result, code = unverified.today, unverified.exit_code
-    texts = {}
-    with account_status(result.events), about_another_player():
-        captured = recorder.finish(result, replay.went_back, jobs=available_cores())
-        for path, format_ in outputs.items():
-            texts[path] = REPORT_FORMATS[format_](captured, ReportFile(path.name, site, size))
-    _write_files(texts)
-    return code
+        return unverified.today, unverified.exit_code
 
 
 def _report_week(recording: Recording, options: argparse.Namespace) -> int:

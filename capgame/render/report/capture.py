@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from concurrent.futures import Future
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import pairwise
@@ -38,6 +39,14 @@ MAX_FRAMES = 1_200
 MAX_QUIET_REBUILDS = 200  # more than the page's timeline has columns
 
 
+@dataclass(frozen=True, slots=True)
+class RunAnalysis:
+    """The parts of a report that take further runs."""
+
+    trade_off: TradeOffView
+    summary: DebriefSummary
+
+
 @dataclass(frozen=True)
 class CapturedRun:
     """A finished run together with its recorded frames."""
@@ -46,6 +55,7 @@ class CapturedRun:
     views: tuple[tuple[ShiftView, ...], ...]  # frames per product
     went_back: bool | None = None  # as in `Replay`
     jobs: int = 1  # the processes that the summary may use
+    analysis: Future[RunAnalysis] | None = None  # from a worker. If that fails, this process does the work.
 
     @property
     def result(self) -> RunResult:
@@ -66,6 +76,8 @@ class CapturedRun:
     @cached_property
     def summary(self) -> DebriefSummary:
         """The debrief summary. Computing it takes additional runs."""
+        if analysis := self._wait_for_analysis():
+            return analysis.summary
         return summarize_run(self.run, self.trade_off.advice, jobs=self.jobs)
 
     @property
@@ -77,7 +89,14 @@ class CapturedRun:
     @in_level_words
     def trade_off(self) -> TradeOffView:
         """The plays that the game's result compares the run with. Computing it takes a run for each."""
+        if analysis := self._wait_for_analysis():
+            return analysis.trade_off
         return run_inline(self._compare)
+
+    def _wait_for_analysis(self) -> RunAnalysis | None:
+        if self.analysis is None or self.analysis.exception() is not None:
+            return None
+        return self.analysis.result()
 
     async def _compare(self, runner: JobRunner) -> TradeOffView:
         config = self.run.service.config
@@ -166,10 +185,17 @@ class FrameRecorder:
                 views.append(build_shift_view(session) if is_rebuilt else advance_frame(views[-1], session))
         session.shown = 0
 
-    def finish(self, result: RunResult, went_back: bool | None = None, *, jobs: int = 1) -> CapturedRun:
+    def finish(
+        self,
+        result: RunResult,
+        went_back: bool | None = None,
+        *,
+        jobs: int = 1,
+        analysis: Future[RunAnalysis] | None = None,
+    ) -> CapturedRun:
         """Return the recorded run with its `result`."""
         first = self._sessions[0]
         judged = self._sessions[-1]
         moves = tuple(record.move for record in first.operator.records)
         run = HeadlessRun(first.config, moves, first, result, judged)
-        return CapturedRun(run, tuple(map(tuple, self._views.values())), went_back, jobs)
+        return CapturedRun(run, tuple(map(tuple, self._views.values())), went_back, jobs, analysis)
