@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from concurrent.futures import Future
+from concurrent.futures import Future, wait
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -107,6 +107,7 @@ class LevelNight:
         if script in self._started:
             with suppress(Exception):  # if the run itself fails, it does so below too
                 return self._started[script].result()
+            wait(self._started.values())  # it may have timed out only because the others kept the machine busy
         try:
             return self._checkpoints.branch_before(script.first_change_us, partial(_play_rest, script))
         except CapgameError, EOFError:
