@@ -11,7 +11,7 @@ from capgame.analyses.reruns.forking import can_fork
 from capgame.i18n import about_another_player
 from capgame.levels.level import Level
 from capgame.records.replay_file import Replay
-from capgame.records.verification import load_replay_level, verify
+from capgame.records.verification import Unverified, load_replay_level, verify
 from capgame.render.report.capture import FrameRecorder, RunAnalysis
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.runtime.user_errors import printing_notices_with
@@ -23,7 +23,8 @@ MIN_DURATION_WITHOUT_FORK_US = 100 * SECOND_US  # a shorter night is drawn befor
 @contextmanager
 def analysis_in_worker(replay: Replay, level: Level, jobs: int) -> Iterator[Future[RunAnalysis] | None]:
     """Start on the analysis of a replay, and end the worker after the block. Yield None if it would save no time."""
-    is_long = level.duration_us >= MIN_DURATION_WITHOUT_FORK_US
+    duration_us = level.duration_us if replay.until_us is None else replay.until_us
+    is_long = duration_us >= MIN_DURATION_WITHOUT_FORK_US
     if jobs == 1 or not (can_fork() or is_long):
         yield None
         return
@@ -37,7 +38,12 @@ def analysis_in_worker(replay: Replay, level: Level, jobs: int) -> Iterator[Futu
 def _analyse_replay(replay: Replay, jobs: int) -> RunAnalysis:
     with printing_notices_with(lambda _: None):  # the command plays this run too, and prints them
         recorder = FrameRecorder(load_replay_level(replay))
-        result = verify(replay, recorder.on_session_start).result
+        try:
+            result = verify(replay, recorder.on_session_start).result
+        except Unverified as unverified:
+            if unverified.today is None:
+                raise
+            result = unverified.today
     with about_another_player():
         captured = recorder.finish(result, jobs=jobs)
         return RunAnalysis(captured.trade_off, captured.summary)

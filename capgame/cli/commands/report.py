@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
@@ -96,8 +95,9 @@ def run_report(options: argparse.Namespace) -> int:
     needs_frames = any(format_ in FORMATS_WITH_FRAMES for format_ in outputs.values())
     hooks = recorder.hooks if needs_frames else ()
     jobs = available_cores()
+    worker_jobs = jobs if needs_frames else 1  # without frames, this process has nothing to do meanwhile
     texts = {}
-    with analysis_in_worker(recording.replay, shared, jobs) if needs_frames else nullcontext() as analysis:
+    with analysis_in_worker(recording.replay, shared, worker_jobs) as analysis:
         result, code = _play_recording(recording, recorder.on_session_start, hooks)
         with account_status(result.events), about_another_player():
             captured = recorder.finish(result, replay.went_back, jobs=jobs, analysis=analysis)

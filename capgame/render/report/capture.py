@@ -74,6 +74,7 @@ class CapturedRun:
         return self.level.words
 
     @cached_property
+    @in_level_words
     def summary(self) -> DebriefSummary:
         """The debrief summary. Computing it takes additional runs."""
         if analysis := self._wait_for_analysis():
