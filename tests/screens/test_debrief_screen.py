@@ -37,7 +37,7 @@ async def test_a_loss_has_its_details_and_hints_one_key_away(tmp_path: Path, los
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(lost)
         await player.do("details")
-        await player.until(lambda: not player.app.screen.report.is_account_pending)
+        await player.until_analysed()
         text = QuotableText(" ".join(player.text.split()))
         assert (
             quote(
