@@ -59,7 +59,8 @@ async def test_the_debrief_draws_the_oversold_seats_and_compares_both_strategies
     oversold = crdt.counts["oversold"]
     async with playing(tmp_path, level=level, skip_home=True, size=size) as player:
         await player.end_with(crdt)
-        await player.until(lambda: f"{oversold} oversold" in player.text)
+        await player.until_analysed()
+        assert f"{oversold} oversold" in player.text
         assert "■┃■" in player.text
         figures = re.findall(r"(crdt|raft) .*┃█* +(\d+) .*┃█* +(\w+) ", player.text)
         assert figures == [("crdt", "0", tr("result.broken")), ("raft", f"{raft.uptime.spent:g}", "0")]
